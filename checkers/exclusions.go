@@ -21,7 +21,7 @@ func (s *Suite) judgeExclusion(t liveness.Task, bound id.Duration) {
 	l := s.ledger
 	topic, refresh := l.Topic(t.Pt), l.Topology.MetadataRefresh
 	mirror := topic.Mirror[t.Cluster]
-	_, excluded := l.TopicRejected(t.Cluster, mirror, topic.ID)
+	_, excluded := l.Production.TopicRejected(t.Cluster, mirror, topic.ID)
 	if !excluded || topic.Desired[t.Cluster] != record.WantMirroring || refresh == 0 || bound < exclusionSyncs*refresh+ledger.SyncSettles {
 		return
 	}

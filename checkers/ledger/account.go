@@ -51,7 +51,7 @@ func (l *Ledger) IsStray(p id.Partition, x AccountEntry) bool {
 		return false
 	}
 	w := pt.book.Find(book.Key{Offset: x.Offset, Record: record.Record{Key: x.Key, Value: x.Value}})
-	return w != nil && !l.productionOf(pt).ByProduction(x.On, production.Act{Cluster: w.Cluster, At: w.Written})
+	return w != nil && !l.Production.productionOf(pt).ByProduction(x.On, production.Act{Cluster: w.Cluster, At: w.Written})
 }
 
 // audit decides the fates of the records of one partition.
@@ -77,7 +77,7 @@ type removal struct {
 }
 
 func (l *Ledger) newAudit(pt *Part) *audit {
-	a := &audit{Ledger: l, pt: pt, timeline: l.productionOf(pt), serving: l.serving(pt), logs: make([]searchable, len(pt.In))}
+	a := &audit{Ledger: l, pt: pt, timeline: l.Production.productionOf(pt), serving: l.Production.serving(pt), logs: make([]searchable, len(pt.In))}
 	for c, cp := range pt.In {
 		if cp.Registered {
 			a.logs[c].Shadow = l.Logs.OfCluster(pt, id.Cluster(c))
@@ -86,8 +86,8 @@ func (l *Ledger) newAudit(pt *Part) *audit {
 			a.promoting |= book.Only(id.Cluster(c))
 		}
 	}
-	a.failovers, a.declared = l.leadingPart(pt).Loss.Failovers, a.timeline.DeclaredMoves()
-	a.forgottenOn = sync.OnceValues(func() (id.Cluster, bool) { return l.ForgottenOn(pt.ID) })
+	a.failovers, a.declared = l.Production.leadingPart(pt).Loss.Failovers, a.timeline.DeclaredMoves()
+	a.forgottenOn = sync.OnceValues(func() (id.Cluster, bool) { return l.Production.ForgottenOn(pt.ID) })
 	x, after := &pt.Loss, l.After(pt)
 	a.addRemovals(book.Unexplained, x.Unexplained.All(), a.neverCopiedAgain(after), a.orphansOfProduction())
 	a.addRemovals(book.Faulted, x.lostToFaults())

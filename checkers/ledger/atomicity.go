@@ -52,7 +52,7 @@ func (v productionView) Serving(p id.Partition, written id.Cluster) book.Cluster
 func (v productionView) Promoted(p id.Partition, k book.Key) (promoted book.Clusters) {
 	pt := v.ledger.Seek(p)
 	w := pt.book.Find(k)
-	for _, f := range v.ledger.leadingPart(pt).Loss.Failovers {
+	for _, f := range v.ledger.Production.leadingPart(pt).Loss.Failovers {
 		if w != nil && (f.moment > w.Written || f.Destination != w.Cluster) {
 			promoted |= book.Only(f.Destination)
 		}

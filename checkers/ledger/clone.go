@@ -94,16 +94,13 @@ func (x *Losses) lists() []*LossList {
 // the waits and expectations of a scenario ask for. What nobody asks for any more is left out.
 func (l *Ledger) AppendState(dst []byte) []byte {
 	dst = l.Metadata.appendState(Words(dst, l.Outages.Fingerprint()))
-	dst = l.appendTopicLists(dst)
 	dst = l.Logs.appendState(dst)
 	dst = l.Clients.appendState(dst, l)
 	dst = l.Groups.appendState(dst, l)
 	dst = l.Histories.appendState(dst)
+	dst = l.Production.appendState(dst)
 	for _, x := range l.Index {
 		dst = l.appendPart(Words(dst, uint64(x.word)), l.Parts[x.Slot])
-	}
-	for _, x := range l.repeatedStops {
-		dst = Words(dst, uint64(x.op), uint64(x.cluster), uint64(x.topic))
 	}
 	var open uint64
 	for _, x := range l.openWrites {
@@ -135,21 +132,6 @@ func (l *Ledger) appendPart(dst []byte, pt *Part) []byte {
 	}
 	dst = Words(dst, pt.book.Digest(), id.Bit64(t.failedOver != nil && *t.failedOver == pt.ID))
 	return dst
-}
-
-func (l *Ledger) appendTopicLists(dst []byte) []byte {
-	dst = Words(dst, uint64(len(l.inclusions)), uint64(len(l.topicFilters)))
-	for _, x := range l.inclusions {
-		dst = Words(dst, x.word())
-	}
-	for _, x := range l.topicFilters {
-		dst = Words(dst, x.word(), uint64(x.after), flagBits(x.exclude, x.passes, x.declared, x.rejectedAt > 0))
-	}
-	return dst
-}
-
-func (x inclusion) word() uint64 {
-	return uint64(x.cluster)<<40 | uint64(x.mirror)<<32 | uint64(x.topic)
 }
 
 // cutSince reports whether the log of broker n has been truncated since its Cuts had the given value.

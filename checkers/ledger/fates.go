@@ -206,7 +206,7 @@ func (t tracker) damage(b *record.Batch, verb string) {
 	t.Histories.noteDamage(t.pt, why)
 	t.cp.setDeparture(0)
 	t.cp.lowerAckedEnd(b.Base)
-	t.recordDeparture(t.pt, t.c, b.Base)
+	t.Production.recordDeparture(t.pt, t.c, b.Base)
 }
 
 // truncated decides the fate of the batches that a leader has truncated. A follower's truncation counts if it is elected.

@@ -36,7 +36,7 @@ func (gs *Groups) groupLog(pt *Part, c id.Cluster, s *Shadow) *groupLog {
 }
 
 func (v *groupLog) Bounds() delivery.Bounds {
-	bounds := delivery.Bounds{Now: v.ledger.actOf(v.cluster), Contents: delivery.Contents{Broker: id.None}}
+	bounds := delivery.Bounds{Now: v.ledger.Production.actOf(v.cluster), Contents: delivery.Contents{Broker: id.None}}
 	if s := v.log.Shadow; s != nil && !s.deleted {
 		bounds.Contents = delivery.Contents{Broker: id.Node(slices.Index(v.pt.Replicas, s)), Cuts: s.Cuts, Detached: v.detached()}
 		bounds.LastStable, bounds.HighWatermark = s.LastStable(), s.HighWatermark
@@ -74,7 +74,7 @@ func (v *groupLog) Standing(w *book.Write) delivery.Standing {
 // mayBeOwed reports whether a group that starts above w in this log may have missed it. An old source's own retention leaves such
 // records, because a failback starts at its log end.
 func (v *groupLog) mayBeOwed(w *book.Write) bool {
-	timeline := v.ledger.productionOf(v.pt)
+	timeline := v.ledger.Production.productionOf(v.pt)
 	if w.Compacted || slices.ContainsFunc(w.Deletions, func(d book.Deletion) bool { return timeline.Final(d.Act) }) {
 		return false
 	}
@@ -87,7 +87,7 @@ func (v *groupLog) origins(offset int64) (branches []committed.Branch) {
 	for c, cp := range v.pt.In {
 		if id.Cluster(c) == v.cluster {
 			branches = append(branches, committed.BranchesTo(&cp.History, offset)...)
-		} else if v.ledger.productionOf(v.pt).HasLeft(id.Cluster(c)) {
+		} else if v.ledger.Production.productionOf(v.pt).HasLeft(id.Cluster(c)) {
 			branches = append(branches, slices.DeleteFunc(committed.BranchesTo(&cp.History, offset), v.hasDrillWrite)...)
 		}
 	}
@@ -98,7 +98,7 @@ func (v *groupLog) origins(offset int64) (branches []committed.Branch) {
 func (v *groupLog) hasDrillWrite(b committed.Branch) bool {
 	for _, batch := range slices.Backward(b) {
 		for w := range v.pt.book.Of(batch) {
-			return v.ledger.productionOf(v.pt).InDrill(production.Act{Cluster: w.Cluster, At: w.Written})
+			return v.ledger.Production.productionOf(v.pt).InDrill(production.Act{Cluster: w.Cluster, At: w.Written})
 		}
 	}
 	return false

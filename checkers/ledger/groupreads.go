@@ -89,7 +89,7 @@ func (gs *Groups) owedAt(pt *Part, skip delivery.Skip) bool {
 	if w == nil || !w.Promised {
 		return false
 	}
-	timeline := gs.ledger.productionOf(pt)
+	timeline := gs.ledger.Production.productionOf(pt)
 	end, _ := timeline.Current()
 	if !timeline.Begun() {
 		end = w.Cluster

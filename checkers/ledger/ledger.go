@@ -7,7 +7,6 @@ import (
 	"mirrorsim/checkers/internal/facts/atomicity"
 	"mirrorsim/checkers/internal/facts/book"
 	"mirrorsim/checkers/internal/facts/processing"
-	"mirrorsim/checkers/internal/facts/production"
 	"mirrorsim/checkers/outage"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -56,32 +55,29 @@ type Topology struct {
 // Ledger is one fold of a history. Every checker, wait, expectation, report and story reads it, so that they cannot
 // disagree about what happened. It holds nothing that grows with the length of the run but what was lost for good.
 type Ledger struct {
-	Topology     Topology
-	Clusters     int
-	Index        []slotOf          // sorted by word
-	last         slotOf            // the partition of the last event: events of one partition come in runs
-	Parts        []*Part           // by slot, in the order in which they were first seen
-	Txns         []Coordinated     // by cluster and transactional id
-	apps         []processing.App  // the processors that have been started
-	openWrites   []openWrite       // never changed in place
-	atomicity    atomicity.Tracker // never changed in place
-	inclusions   []inclusion       // never changed in place
-	topicFilters []topicFilter     // oldest first; never changed in place
-	moment       production.Moment // of the latest step of any partition's timeline
-	Now          id.Duration       // of the last event
-	Outages      outage.Set        // when each injected fault was in force
-	LastEvent    uint64            // of the last event
+	Topology   Topology
+	Clusters   int
+	Index      []slotOf          // sorted by word
+	last       slotOf            // the partition of the last event: events of one partition come in runs
+	Parts      []*Part           // by slot, in the order in which they were first seen
+	Txns       []Coordinated     // by cluster and transactional id
+	apps       []processing.App  // the processors that have been started
+	openWrites []openWrite       // never changed in place
+	atomicity  atomicity.Tracker // never changed in place
+	Now        id.Duration       // of the last event
+	Outages    outage.Set        // when each injected fault was in force
+	LastEvent  uint64            // of the last event
 
-	Metadata  Metadata  // nodes, topics, configs, ACLs and mirrors
-	Logs      Logs      // the log of each replica
-	Clients   Clients   // the requests of producers, consumers and admin clients
-	Groups    Groups    // committed offsets, and what each group has read
-	Histories Histories // the committed batches, and why any is gone
-	Mirrors   Mirrors   // mirror states, their failures and retries
+	Metadata   Metadata   // nodes, topics, configs, ACLs and mirrors
+	Logs       Logs       // the log of each replica
+	Clients    Clients    // the requests of producers, consumers and admin clients
+	Groups     Groups     // committed offsets, and what each group has read
+	Histories  Histories  // the committed batches, and why any is gone
+	Mirrors    Mirrors    // mirror states, their failures and retries
+	Production Production // failovers, and which cluster is in production
 
 	Change // of the last event
 
-	repeatedStops []repeatedStop // never changed in place
 }
 
 // NoCluster stands for "no cluster" in tables.
@@ -129,6 +125,7 @@ func (l *Ledger) bind() {
 	l.Groups.ledger = l
 	l.Histories.ledger = l
 	l.Mirrors.ledger = l
+	l.Production.ledger = l
 } // end of bind
 
 // Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
@@ -282,21 +279,21 @@ func (l *Ledger) foldAdmin(e *event.Event) {
 	case event.BatchPolled:
 		l.Clients.foldBatchPolled(e.Node, typed.AsBatchPolled(e).Batch)
 	case event.MirrorIncludes:
-		l.foldMirrorIncludes(l.Cluster(e.Node), typed.AsMirrorIncludes(e))
+		l.Production.foldMirrorIncludes(l.Cluster(e.Node), typed.AsMirrorIncludes(e))
 	case event.TopicFilterValue:
-		l.foldTopicFilterValue(l.Cluster(e.Node), typed.AsTopicFilterValue(e))
+		l.Production.foldTopicFilterValue(l.Cluster(e.Node), typed.AsTopicFilterValue(e))
 	case event.ProductionNamed:
-		l.foldProductionNamed(l.Cluster(e.Node), typed.AsProductionNamed(e).Topic)
+		l.Production.foldProductionNamed(l.Cluster(e.Node), typed.AsProductionNamed(e).Topic)
 	case event.AdminCalled:
 		call := typed.AsAdminCalled(e)
 		l.Clients.add(e.Node).adminCalled(call)
 		l.Mirrors.foldRecoveryCalled(call, e.Index)
-		l.foldStopCalled(call)
+		l.Production.foldStopCalled(call)
 	case event.AdminReturned:
 		result := typed.AsAdminReturned(e)
 		l.Clients.add(e.Node).adminReturned(result)
 		l.Mirrors.foldRecoveryReturned(result)
-		l.foldStopReturned(result, e.Index)
+		l.Production.foldStopReturned(result, e.Index)
 		l.foldDeletionReturned(result)
 	case event.MirrorDescribed:
 		l.Mirrors.foldDescribed(l.Cluster(e.Node), typed.AsMirrorDescribed(e))

@@ -118,9 +118,9 @@ func (md *Metadata) foldMetadata(e *event.Event) {
 		md.foldMirrorCreated(typed.AsMirrorCreated(e), c)
 	case event.MirrorRemoved:
 		md.foldMirrorRemoved(e.Mirror, c)
-		l.restoreTopicFilters(c, e.Mirror)
+		l.Production.restoreTopicFilters(c, e.Mirror)
 	case event.TopicFilterChanged:
-		l.foldTopicFilterChanged(c, typed.AsTopicFilterChanged(e), e.At)
+		l.Production.foldTopicFilterChanged(c, typed.AsTopicFilterChanged(e), e.At)
 	case event.BrokerChanged:
 		md.LastChange = e.At
 		change := typed.AsBrokerChanged(e)
@@ -174,7 +174,7 @@ func (md *Metadata) foldIntentChanged(e *event.Event, c id.Cluster) {
 	l.Was.Desired, l.Was.DesiredBy = t.Desired[c], t.DesiredBy[c]
 	t.Desired[c], t.Mirror[c] = intent.Desired, intent.Mirror
 	t.DesiredAt[c], t.DesiredBy[c] = e.At, e.Index
-	l.recordIntent(c, l.Was.Desired, intent)
+	l.Production.recordIntent(c, l.Was.Desired, intent)
 }
 
 // foldMirrorCreated records the source of a mirror on cluster c.
@@ -257,7 +257,7 @@ func (md *Metadata) foldTopicRemoved(t id.Topic, c id.Cluster) {
 	for _, pt := range l.Parts {
 		if pt.ID.Topic == t {
 			l.bookkeeper(pt).topicDeleting(c)
-			l.recordTopicDeletion(pt, c)
+			l.Production.recordTopicDeletion(pt, c)
 			pt.In[c] = pt.In[c].afterTopicDeletion()
 			for n, s := range pt.Replicas {
 				if s != nil && md.Nodes[n].Cluster == c {
@@ -267,7 +267,7 @@ func (md *Metadata) foldTopicRemoved(t id.Topic, c id.Cluster) {
 			for g := range l.Groups.groupsOf(pt) {
 				g.delivery.TopicDeleted(c)
 			}
-			l.recordDeparture(pt, c, 0)
+			l.Production.recordDeparture(pt, c, 0)
 			l.Mirrors.weighSides(pt)
 		}
 	}

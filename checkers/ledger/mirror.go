@@ -126,7 +126,7 @@ func (ms *Mirrors) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 		lookup := typed.AsLookupReturned(e)
 		ms.foldLookup(cp, c, e.Node, lookup)
 		if cp.Begun && lookup.Code == wire.OK { // the source may have been a mirror when the run began
-			l.recordFollowing(pt, c, l.Metadata.SourceCluster(c, lookup.Mirror))
+			l.Production.recordFollowing(pt, c, l.Metadata.SourceCluster(c, lookup.Mirror))
 		}
 	case event.Aligned:
 		cp.setAligned(cp.Aligned || typed.AsAligned(e).Initial) // an initial state declares it; within a run only a fetch proves it
@@ -190,7 +190,7 @@ func (ms *Mirrors) foldEntered(pt *Part, cp *ClusterPart, c id.Cluster, e *event
 	entering := typed.AsStateEntered(e)
 	current := cp.Current(e.Node, pt.Replicas[e.Node])
 	if current || cp.committed { // a deposed leader aligns its log too
-		ms.ledger.beginAligning(pt, cp, c, entering)
+		ms.ledger.Production.beginAligning(pt, cp, c, entering)
 	}
 	if !current {
 		return

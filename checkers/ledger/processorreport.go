@@ -59,7 +59,7 @@ func (r *ProcessorReport) Summary() string {
 func (l *Ledger) ProcessorReports() (reports []ProcessorReport) {
 	var candidates book.Clusters
 	for _, pt := range l.Parts {
-		candidates |= l.serving(pt)
+		candidates |= l.Production.serving(pt)
 	}
 	audits := map[id.Partition]*audit{}
 	for i := range l.apps {

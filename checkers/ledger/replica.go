@@ -159,7 +159,7 @@ func (ls *Logs) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 	l.Histories.track(pt, l.Cluster(e.Node), e).appended(s, before, appended.Origin)
 	replicated := appended.Origin == event.FromLeader && l.Log(s.Leader, pt.ID) != nil // a follower appends nothing new
 	if !replicated && !pt.In[l.Cluster(e.Node)].mirrorsPastPromotion(e.Node, appended.Origin) {
-		pt.book.Add(b, l.actOf(l.Cluster(e.Node)), e)
+		pt.book.Add(b, l.Production.actOf(l.Cluster(e.Node)), e)
 	}
 	if b.Control == record.Commit && appended.Origin == event.FromMirror {
 		pt.bookMarker(l.Cluster(e.Node), b)
@@ -242,7 +242,7 @@ func (ls *Logs) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 		}
 	}
 	if cp.holder.node == e.Node {
-		l.recordDeparture(pt, c, s.End)
+		l.Production.recordDeparture(pt, c, s.End)
 	}
 }
 

@@ -78,7 +78,8 @@ func (x *Losses) Departure(c id.Cluster) departure {
 }
 
 // recordFailover is called when STOPPED is stored. A stop whose STOPPED is stored twice is one failover.
-func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
+func (pr *Production) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
+	l := pr.ledger
 	st, x := cp.Stop, &pt.Loss
 	f := Failover{Source: l.Metadata.SourceCluster(c, st.Mirror), Destination: c, Mirror: st.Mirror, Run: st.Run, Boundary: st.Boundary,
 		Common: st.Boundary, SourceEnd: st.sourceEnd, PositionEpoch: cp.position.Epoch,
@@ -109,9 +110,9 @@ func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 		}
 	}
 	x.Failovers = append(x.Failovers, f)
-	l.recordPromotion(pt)
+	pr.recordPromotion(pt)
 	if source != nil && own != nil && f.Boundary >= 0 {
-		l.recordUnmirrored(pt, &x.Failovers[len(x.Failovers)-1], own, source, st.sourceStood)
+		pr.recordUnmirrored(pt, &x.Failovers[len(x.Failovers)-1], own, source, st.sourceStood)
 	}
 }
 
@@ -133,11 +134,11 @@ func (x *Losses) sameStop(f *Failover, runBegan uint64) int {
 // recordUnmirrored accounts for the batches that the source had below offset stood and the destination lacks. From the offset at
 // which the logs part they were not mirrored yet. A batch that is missing below that offset is unexplained, provided that the source
 // has confirmed the destination's log since either of them last lost records.
-func (l *Ledger) recordUnmirrored(pt *Part, f *Failover, own, source *Shadow, stood int64) {
+func (pr *Production) recordUnmirrored(pt *Part, f *Failover, own, source *Shadow, stood int64) {
 	x, to := &pt.Loss, pt.In[f.Destination]
 	for i := range source.Log {
 		b := source.Log[i].Now
-		if b == nil || to.History.Holds(b) || b.Last < own.Start && l.Histories.WasBelowLogStart(pt, b) {
+		if b == nil || to.History.Holds(b) || b.Last < own.Start && pr.ledger.Histories.WasBelowLogStart(pt, b) {
 			continue
 		}
 		if !to.Aligned || to.departed >= 0 && b.Base >= to.departed || f.SourceEnd >= 0 && b.Base >= f.SourceEnd {
@@ -149,7 +150,7 @@ func (l *Ledger) recordUnmirrored(pt *Part, f *Failover, own, source *Shadow, st
 				x.Lost.Add(f.Source, b)
 				x.Lost.blame(f.Source, b, len(x.Failovers)-1)
 			}
-		case l.Histories.DamageTo(depend.At(f.Destination, pt.ID).Log(committed.Offsets(b.Base, b.Last))) != "":
+		case pr.ledger.Histories.DamageTo(depend.At(f.Destination, pt.ID).Log(committed.Offsets(b.Base, b.Last))) != "":
 			x.faulted.Add(f.Source, b)
 		case !pt.anywhere(b, func(y committed.Batch) bool { return y.Emptied }):
 			x.Unexplained.Add(f.Source, b)
@@ -159,9 +160,9 @@ func (l *Ledger) recordUnmirrored(pt *Part, f *Failover, own, source *Shadow, st
 
 // recordDeparture takes in that the leader of cluster c has cut its own log to end, or was elected uncleanly with a log of that end.
 // Until its mirrors hear from it again, they do not know what it takes from there on, wherever their logs begin.
-func (l *Ledger) recordDeparture(pt *Part, c id.Cluster, end int64) {
+func (pr *Production) recordDeparture(pt *Part, c id.Cluster, end int64) {
 	for o, cp := range pt.In {
-		if l.Mirrors.RunningFrom(cp, id.Cluster(o)) == c && (cp.departed < 0 || end < cp.departed) {
+		if pr.ledger.Mirrors.RunningFrom(cp, id.Cluster(o)) == c && (cp.departed < 0 || end < cp.departed) {
 			cp.setDeparture(end)
 		}
 	}
@@ -170,14 +171,14 @@ func (l *Ledger) recordDeparture(pt *Part, c id.Cluster, end int64) {
 // setAuthority puts cluster c in charge. What an earlier failover had lost, or its stop or a failback had cut elsewhere, is
 // not gone any more where c holds it: it may never have been aligned to the cluster that was in charge before. If it did
 // not take over from that one, as in a fan-out, what that one alone held is gone again.
-func (l *Ledger) setAuthority(pt *Part, c id.Cluster, tookOver bool) {
+func (pr *Production) setAuthority(pt *Part, c id.Cluster, tookOver bool) {
 	x := &pt.Loss
 	var before *Shadow
 	if x.Authority != NoCluster {
-		before = l.Logs.OfCluster(pt, x.Authority)
+		before = pr.ledger.Logs.OfCluster(pt, x.Authority)
 	}
 	x.Authority = c
-	final := l.Logs.OfCluster(pt, c)
+	final := pr.ledger.Logs.OfCluster(pt, c)
 	for _, list := range x.Gone() {
 		list.Release(before, final, tookOver)
 		if final != nil {
@@ -208,14 +209,14 @@ func (x *Losses) TakenAgain(c id.Cluster, b *record.Batch) {
 //
 // A PREPARING that is merely stored undoes nothing. It may never be committed, and until it is, the partition reads as STOPPED: where
 // the operator has stopped it again meanwhile, the old source is not refused (D20), and discards what it took after the failover.
-func (l *Ledger) beginAligning(pt *Part, cp *ClusterPart, c id.Cluster, entering typed.StateEntered) {
-	x, source := l.Mirrors.addEntry(cp, entering.Mirror), l.Metadata.SourceCluster(c, entering.Mirror)
+func (pr *Production) beginAligning(pt *Part, cp *ClusterPart, c id.Cluster, entering typed.StateEntered) {
+	x, source := pr.ledger.Mirrors.addEntry(cp, entering.Mirror), pr.ledger.Metadata.SourceCluster(c, entering.Mirror)
 	over := x.state == record.Stopped && entering.Run <= x.Run
 	if cp.Begun || over || source == NoCluster || !followsSource(entering.State) {
 		return
 	}
 	cp.beginAlignment()
-	l.recordFollowing(pt, c, source)
+	pr.recordFollowing(pt, c, source)
 }
 
 // involves reports whether cluster c has taken part in a failover.

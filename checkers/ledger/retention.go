@@ -60,7 +60,7 @@ func (k bookkeeper) deleteOverdue(standby id.Cluster) {
 		w := &all[i]
 		served := w.Copies.Has(current) && !w.Trail.MissedBy(current)
 		if served && w.RemovedBy.Has(standby) && k.Topic(k.pt).intendedPolicy(current).Deletes(k.Now-w.Timestamp) {
-			w.Delete(book.Deletion{Act: k.actOf(current)})
+			w.Delete(book.Deletion{Act: k.Production.actOf(current)})
 		}
 	}
 }

@@ -110,7 +110,7 @@ func (ms *Mirrors) takeEffect(pt *Part, c id.Cluster, version stateVersion, inde
 	case record.Stopped:
 		cp.end()
 		if cp.Stop.Active && stored.Before != record.Stopped { // else a new leader only says it again
-			l.recordFailover(pt, cp, c)
+			l.Production.recordFailover(pt, cp, c)
 		}
 	}
 	ms.weighSides(pt)
@@ -150,7 +150,7 @@ func (ms *Mirrors) beginRun(pt *Part, c id.Cluster, m id.Mirror, index uint64) {
 			source = c // a partition that the source lacks has records here only
 		}
 		pt.Loss.timeline.Begin(source)
-		l.setAuthority(pt, source, true)
+		l.Production.setAuthority(pt, source, true)
 	}
 }
 

@@ -49,7 +49,7 @@ func (k bookkeeper) acknowledged(c id.Cluster, o *Op, base int64, e *event.Event
 	b := cmp.Or(appended, k.pt.book.BatchAt(base, o.Crc))
 	if b == nil && o.built != nil && base >= k.pt.In[c].highestStart { // the book forgets deleted records
 		b = o.built.At(base, k.pt.In[c].LeaderEpoch)
-		k.pt.book.AddUnstored(b, k.actOf(c), e)
+		k.pt.book.AddUnstored(b, k.Production.actOf(c), e)
 	}
 	if b == nil {
 		return
@@ -161,9 +161,9 @@ func (k bookkeeper) compacting(c id.Cluster, s *Shadow, compacted typed.Compacte
 		case left.HoldsAt(w.Offset):
 		case unintended && w.Promised:
 			w.Compacted, w.KeptByProduction = true, true
-			w.Delete(book.Deletion{Act: k.actOf(c), Unintended: true})
+			w.Delete(book.Deletion{Act: k.Production.actOf(c), Unintended: true})
 		case compacted.ByKey || log.supersedes(w):
-			w.Supersede(k.actOf(c))
+			w.Supersede(k.Production.actOf(c))
 			if k.compactsUnlikeProduction(c) {
 				w.KeptByProduction = true
 				w.RemovedBy |= book.Only(c)
@@ -184,7 +184,7 @@ func (k bookkeeper) compacting(c id.Cluster, s *Shadow, compacted typed.Compacte
 
 // deletionOf describes the deletion of w that the writable cluster c makes now.
 func (k bookkeeper) deletionOf(c id.Cluster, w *book.Write) book.Deletion {
-	return book.Deletion{Act: k.actOf(c), AwaitedBy: k.runningMirrors(c, w.Offset)}
+	return book.Deletion{Act: k.Production.actOf(c), AwaitedBy: k.runningMirrors(c, w.Offset)}
 }
 
 // unmarkedCopies returns the offset of the COMMIT marker of w in s, a log of cluster c, and the running mirrors that have copied w and
@@ -262,9 +262,9 @@ func (k bookkeeper) activated(c id.Cluster, began uint64) {
 		if found == cleaned || sight.BelowStart && w.Compacted {
 			sight.Redundant = !w.KeptByProduction && (w.Tombstone() || log.supersedes(w)) && !sight.OlderValue
 		}
-		w.Trail = w.Trail.With(k.actOf(c), sight.Standing())
+		w.Trail = w.Trail.With(k.Production.actOf(c), sight.Standing())
 		if found == cleaned && w.Tombstone() && w.Promised && log.servesOlderValue(w) {
-			w.Undeletions = append(slices.Clip(w.Undeletions), k.actOf(c))
+			w.Undeletions = append(slices.Clip(w.Undeletions), k.Production.actOf(c))
 		}
 	}
 }
@@ -275,7 +275,7 @@ func (k bookkeeper) forget(low int64) {
 	if len(k.pt.book.Below(low)) == 0 || k.isProcessed() {
 		return
 	}
-	timeline := k.productionOf(k.pt)
+	timeline := k.Production.productionOf(k.pt)
 	k.pt.book.Forget(low, func(w *book.Write) bool {
 		deleted := slices.ContainsFunc(w.Deletions, func(d book.Deletion) bool { return timeline.Final(d.Act) }) && !w.Contested()
 		unpromised := !w.Promised && (!w.Acknowledged || w.RemovedBy != 0)

@@ -17,12 +17,13 @@ var specimenValues = map[string]int64{
 	"durability.PerCluster.Rows": 4,
 
 	// A part points back to its ledger.
-	"Metadata.ledger":  0,
-	"Mirrors.ledger":   0,
-	"Histories.ledger": 0,
-	"Groups.ledger":    0,
-	"Clients.ledger":   0,
-	"Logs.ledger":      0,
+	"Metadata.ledger":   0,
+	"Production.ledger": 0,
+	"Mirrors.ledger":    0,
+	"Histories.ledger":  0,
+	"Groups.ledger":     0,
+	"Clients.ledger":    0,
+	"Logs.ledger":       0,
 
 	// A fact points back into the ledger.
 	"at.Ledger":      0,
@@ -66,7 +67,7 @@ var fieldRules = []rule{
 	{omitted, "an incarnation, named by its offset in the metadata log: it is left out as event indexes are", `
 		Event.Life proposal.life entry.Life factReader.lives`},
 	{omitted, "it points back to the ledger", `
-		Metadata.ledger Logs.ledger Clients.ledger Groups.ledger Histories.ledger Mirrors.ledger`},
+		Metadata.ledger Logs.ledger Clients.ledger Groups.ledger Histories.ledger Mirrors.ledger Production.ledger`},
 	{omitted, "the same in every world of a search", `
 		Ledger.Topology Node.Cluster Suite.byKind Reporter.selected`},
 	{omitted, "set when the run ends, and no world is compared after that", `
@@ -77,7 +78,7 @@ var fieldRules = []rule{
 	{omitted, "it only saves work or memory", `
 		Ledger.last Topic.shared Shadow.shared factReader.shared holder.confirmed receipts.widest member.checked member.checkedTo`},
 	{omitted, "a number in the order of first sight, which only has to be unique or the newest", `
-		Part.Slot Mirrors.entries Ledger.moment`},
+		Part.Slot Mirrors.entries Production.moment`},
 	{omitted, "it only pairs a response with its request", `
 		deletion.op recovery.op proposal.stored.Op requested.op pendingStop.op failedWrite.request storedState.request
 		retry.op pendingRead.request resultBatch.op write.op request.op`},

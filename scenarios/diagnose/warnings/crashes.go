@@ -83,7 +83,7 @@ func (g *groups) noteIfStranded(c *memberCrash) {
 	}
 	c.fate, c.missed = stranded, g.unreached[c.place]
 	for cluster := range id.Cluster(l.Clusters) {
-		if _, inProduction := l.ProductionLeft(c.Partition, cluster); inProduction {
+		if _, inProduction := l.Production.ProductionLeft(c.Partition, cluster); inProduction {
 			c.successors = append(c.successors, l.Seek(c.Partition).DrillTest(l, cluster))
 		}
 	}

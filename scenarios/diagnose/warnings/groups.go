@@ -152,7 +152,7 @@ func (g *groups) noteOldMembers(group id.Node, read bool, active func(member) bo
 		if m.group != group || !m.replaced || m.read || !active(*m) {
 			continue
 		}
-		if left, back := g.run.Ledger().ProductionLeft(m.Partition, m.Cluster); left && !back {
+		if left, back := g.run.Ledger().Production.ProductionLeft(m.Partition, m.Cluster); left && !back {
 			m.rejoined, m.read, m.failover = true, read, len(g.run.Ledger().Seek(m.Partition).Loss.Failovers)-1
 		}
 	}
@@ -163,7 +163,7 @@ func (g *groups) rejoinedInDrill(m member) bool {
 	if !m.rejoined {
 		return false
 	}
-	left, _ := g.run.Ledger().ProductionLeft(m.Partition, m.Cluster)
+	left, _ := g.run.Ledger().Production.ProductionLeft(m.Partition, m.Cluster)
 	return !left || m.failover >= 0 && g.run.Ledger().Seek(m.Partition).Loss.Failovers[m.failover].Undone
 }
 

@@ -134,7 +134,7 @@ func (r *run) cutOffFromProduction(at place) bool {
 		}
 		origin = source
 	}
-	left, back := l.ProductionLeft(at.Partition, origin)
+	left, back := l.Production.ProductionLeft(at.Partition, origin)
 	return left && !back
 }
 

@@ -86,7 +86,7 @@ func (x TopicOn) String() string { return x.Cluster + "/" + x.Topic }
 func (k Counter) LeftBehind(e format.NoLoss) (topics []TopicOn) {
 	names, counted := k.Run.Layout().Names, map[TopicOn]bool{}
 	for _, report := range k.Reports(e) {
-		c, inMirror := k.Run.Ledger().ForgottenOn(report.Partition)
+		c, inMirror := k.Run.Ledger().Production.ForgottenOn(report.Partition)
 		if c == ledger.NoCluster || inMirror && report.Promised == 0 {
 			continue
 		}

@@ -31,7 +31,7 @@ func PendingExclusions(r Reader) (list []Exclusion) {
 	for _, t := range l.Metadata.Topics {
 		for c := range id.Cluster(l.Clusters) {
 			paused := t.Desired[c] == record.WantPaused
-			if _, excluded := l.TopicRejected(c, t.Mirror[c], t.ID); excluded && (paused || t.Desired[c] == record.WantMirroring) {
+			if _, excluded := l.Production.TopicRejected(c, t.Mirror[c], t.ID); excluded && (paused || t.Desired[c] == record.WantMirroring) {
 				mirror := format.MirrorRef{Cluster: layout.Names.Cluster(c), Name: layout.Names.Mirror(t.Mirror[c])}
 				list = append(list, Exclusion{mirror, layout.TopicName(t.ID), paused})
 			}

@@ -201,7 +201,7 @@ func (c *metadataSync) discovered(l *ledger.Ledger, e *event.Event, r *checks.Re
 		what := "started mirroring " + l.Topology.Names.Topic(e.Partition.Topic) + ", whose desired state was already " + l.Was.Desired.String()
 		reportWrite(l, e, written(l, symptom.NeedlessSync, e), what, l.Was.DesiredBy, r)
 	}
-	if byInclude, byExclude := l.TopicRejected(l.Cluster(e.Node), e.Mirror, e.Partition.Topic); byInclude || byExclude {
+	if byInclude, byExclude := l.Production.TopicRejected(l.Cluster(e.Node), e.Mirror, e.Partition.Topic); byInclude || byExclude {
 		topic := l.Topology.Names.Topic(e.Partition.Topic)
 		reportWrite(l, e, written(l, symptom.SyncOfExcluded, e), "started mirroring "+topic+", which its topic lists reject", l.Was.DesiredBy, r)
 	}
@@ -212,7 +212,7 @@ func (c *metadataSync) excluded(l *ledger.Ledger, e *event.Event, r *checks.Repo
 	r.Exercised(property.MetadataSync)
 	stopped := "stopped " + l.Topology.Names.Topic(e.Partition.Topic)
 	subject := written(l, symptom.NeedlessSync, e)
-	switch _, byExclude := l.TopicRejected(l.Cluster(e.Node), e.Mirror, e.Partition.Topic); {
+	switch _, byExclude := l.Production.TopicRejected(l.Cluster(e.Node), e.Mirror, e.Partition.Topic); {
 	case !byExclude:
 		reportWrite(l, e, subject, stopped+", which mirror.topics.exclude does not match", l.Was.DesiredBy, r)
 	case l.Was.Desired != record.WantMirroring:
