@@ -351,11 +351,11 @@ func (a *audit) transactionFate(c id.Cluster, log *Shadow, entry *Entry) Fate {
 		return book.MarkerExpired
 	case x == nil:
 		return book.Unexplained
-	case x.How == open && a.AwaitsCoordinator(a.pt, c, x):
+	case x.How == open && a.Records.AwaitsCoordinator(a.pt, c, x):
 		return book.Readable
 	case a.faultRemovedMarker(c, entry.Batch):
 		return book.Faulted
-	case a.explainsOutcome(a.pt, c, x):
+	case a.Records.explainsOutcome(a.pt, c, x):
 		return book.Reversed
 	}
 	return book.Unexplained

@@ -14,7 +14,7 @@ type BrokenTransaction = atomicity.Broken
 // BrokenTransactions returns the transactions that failovers have broken. Unlike a [LossReport], each covers several partitions, and
 // also records whose commit no producer was told of.
 func (l *Ledger) BrokenTransactions() []BrokenTransaction {
-	return l.atomicity.Broken(productionView{l, map[id.Partition]*audit{}})
+	return l.Records.atomicity.Broken(productionView{l, map[id.Partition]*audit{}})
 }
 
 // knows reports whether the book of p still has a record of b.
@@ -96,7 +96,7 @@ func (a *audit) visibilityInLog(w *book.Write, c id.Cluster) atomicity.Visibilit
 	switch x := log.TransactionOf(entry.Now); {
 	case log.standingOf(entry.Now) == delivery.Committed:
 		return atomicity.Visible
-	case x == nil || x.How == committedTxn || x.How == open && a.AwaitsCoordinator(a.pt, c, x):
+	case x == nil || x.How == committedTxn || x.How == open && a.Records.AwaitsCoordinator(a.pt, c, x):
 		return atomicity.Undecided
 	}
 	return atomicity.Invisible

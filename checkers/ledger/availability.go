@@ -80,7 +80,7 @@ func (a *audit) whyUnavailable(c id.Cluster, standing *Shadow, w *book.Write) st
 	}
 	for i := range standing.Open {
 		x := &standing.Open[i]
-		willEnd := !a.pt.In[c].Mirrored && a.AwaitsCoordinator(a.pt, c, x) // a mirror takes no marker from its own coordinator
+		willEnd := !a.pt.In[c].Mirrored && a.Records.AwaitsCoordinator(a.pt, c, x) // a mirror takes no marker from its own coordinator
 		if !willEnd && standing.blocksFrom(x) <= w.Offset {
 			return "unreadable when the run ends: a transaction stays open from offset " + Num(x.First) + " on " + name(c)
 		}

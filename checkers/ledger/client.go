@@ -155,7 +155,7 @@ func (cs *Clients) foldClient(e *event.Event) {
 	case event.TransactionCalled, event.GroupCalled:
 		cs.add(e.Node).Called++
 	case event.TransactionReturned:
-		l.foldTransactionReturned(e)
+		l.Records.foldTransactionReturned(e)
 	case event.ConsumerAssigned:
 		cs.foldConsumerAssigned(e.Node, typed.AsConsumerAssigned(e))
 	case event.ConsumerMoved:
@@ -252,7 +252,7 @@ func (cs *Clients) foldProduceReturned(e *event.Event) {
 	}
 	b, era := o.storedAt(result.BaseOffset, rank)
 	if result.Code == wire.OK {
-		l.bookkeeper(pt).acknowledged(result.Cluster, o, result.BaseOffset, e)
+		l.Records.bookkeeper(pt).acknowledged(result.Cluster, o, result.BaseOffset, e)
 	}
 	if result.Code == wire.OK && int8(o.Acks) == wire.AcksAll && b != nil {
 		l.Histories.track(pt, result.Cluster, e).acknowledged(b, era)

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/facts/retention"
-	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
 
@@ -17,15 +16,11 @@ func (l *Ledger) Clone() *Ledger {
 	c.bind()
 	c.Index = slices.Clone(l.Index)
 	c.Metadata.unshare()
-	c.Txns = slices.Clone(l.Txns)
 	c.Logs.unshare()
 	c.Clients.unshare()
 	c.Groups.unshare()
+	c.Records.unshare()
 	c.Outages = slices.Clone(l.Outages)
-	c.apps = nil
-	for i := range l.apps {
-		c.apps = append(c.apps, l.apps[i].Clone())
-	}
 	c.Change = Change{}
 	c.Parts = make([]*Part, len(l.Parts))
 	parts := make([]Part, len(l.Parts))
@@ -99,19 +94,9 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 	dst = l.Groups.appendState(dst, l)
 	dst = l.Histories.appendState(dst)
 	dst = l.Production.appendState(dst)
+	dst = l.Records.appendState(dst, l)
 	for _, x := range l.Index {
 		dst = l.appendPart(Words(dst, uint64(x.word)), l.Parts[x.Slot])
-	}
-	var open uint64
-	for _, x := range l.openWrites {
-		open += event.MixBatch(uint64(x.client)<<40|uint64(x.cluster)<<32|uint64(l.Parts[x.slot].ID.Word()), x.batch)
-	}
-	dst = l.atomicity.AppendState(Words(dst, open))
-	for _, x := range l.Txns {
-		dst = Words(dst, uint64(x.Cluster)<<16|uint64(x.Client)<<8|uint64(x.state), uint64(x.Producer), uint64(uint32(x.Epoch)))
-	}
-	for i := range l.apps {
-		dst = l.apps[i].AppendState(dst)
 	}
 	return dst
 }

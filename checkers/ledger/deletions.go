@@ -25,22 +25,22 @@ type deletion struct {
 }
 
 // foldDeletionCalled notes a DeleteRecords request on cluster c. Retention and compaction have no request, and promise nothing.
-func (l *Ledger) foldDeletionCalled(c id.Cluster, cleaned typed.LogCleaned) {
-	pt := l.Seek(cleaned.Partition)
+func (rs *Records) foldDeletionCalled(c id.Cluster, cleaned typed.LogCleaned) {
+	pt := rs.ledger.Seek(cleaned.Partition)
 	requested := cleaned.Op != 0
 	if !requested || cleaned.Cleaning != event.DeleteBefore || pt == nil {
 		return
 	}
 	d := deletion{op: cleaned.Op, before: cleaned.Before}
-	if s := l.Logs.OfCluster(pt, c); s != nil {
+	if s := rs.ledger.Logs.OfCluster(pt, c); s != nil {
 		d.reached = s.Start
 	}
 	pt.In[c].deletionCalled(d)
 }
 
 // foldDeletionReturned marks the records that a successful DeleteRecords has deleted. Other records may take their offsets later.
-func (l *Ledger) foldDeletionReturned(result typed.AdminReturned) {
-	pt, c := l.Seek(id.Partition{Topic: result.Topic, Index: result.Index}), result.Cluster
+func (rs *Records) foldDeletionReturned(result typed.AdminReturned) {
+	pt, c := rs.ledger.Seek(id.Partition{Topic: result.Topic, Index: result.Index}), result.Cluster
 	if pt == nil {
 		return
 	}
@@ -58,16 +58,16 @@ func (l *Ledger) foldDeletionReturned(result typed.AdminReturned) {
 			x.DeletedBelow = max(x.DeletedBelow, d.before)
 		}
 	}
-	l.noteDeletedAgain(pt, c, d.before)
-	if s := l.Logs.OfCluster(pt, c); s != nil && s.Role == Leading { // a deposed leader may have responded
+	rs.noteDeletedAgain(pt, c, d.before)
+	if s := rs.ledger.Logs.OfCluster(pt, c); s != nil && s.Role == Leading { // a deposed leader may have responded
 		pt.noteReturned(c, s, 0)
 	}
 }
 
 // noteDeletedAgain applies a successful DeleteRecords on cluster c to the records that had returned there, or on a mirror of c.
-func (l *Ledger) noteDeletedAgain(pt *Part, c id.Cluster, before int64) {
+func (rs *Records) noteDeletedAgain(pt *Part, c id.Cluster, before int64) {
 	for _, x := range pt.Loss.returned.All() {
-		if b := x.Batch; x.Cluster == c || l.Mirrors.Upstream(pt, x.Cluster) == c {
+		if b := x.Batch; x.Cluster == c || rs.ledger.Mirrors.Upstream(pt, x.Cluster) == c {
 			pt.Loss.deletedAgain.Add(x.Cluster, b.Compact(func(k int) bool { return b.OffsetOf(k) < before }))
 		}
 	}
@@ -112,7 +112,8 @@ func (pt *Part) noteReturned(c id.Cluster, s *Shadow, from int64) {
 }
 
 // notePromoted lists the records that cluster c has at its promotion, although they were deleted further up its chain of mirrors.
-func (l *Ledger) notePromoted(pt *Part, c id.Cluster) {
+func (rs *Records) notePromoted(pt *Part, c id.Cluster) {
+	l := rs.ledger
 	s := l.Logs.OfCluster(pt, c)
 	if s == nil {
 		return

@@ -134,13 +134,13 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 				t.damage(x.Batch, " restored ")
 			}
 			if x.Control == record.Abort && x.Mirrored == 0 && t.cp.Mirrored && x.LeaderEpoch >= t.cp.EraFloor {
-				t.abortedByStop(t.pt, t.cp, t.c, s, x.Base) // appended while this broker was deposed
+				t.Records.abortedByStop(t.pt, t.cp, t.c, s, x.Base) // appended while this broker was deposed
 			}
 			t.pt.Loss.TakenAgain(t.c, x.Batch)
-			t.reloadTransactions(s, x.Transactions)
+			t.Records.reloadTransactions(t.c, s, x.Transactions)
 		case !has && x.Held:
 			t.vanished(x, faulted)
-			t.reloadTransactions(s, x.Transactions)
+			t.Records.reloadTransactions(t.c, s, x.Transactions)
 		case !has && x.Expired && x.Fate == committed.Deleted && x.Last >= s.Start && faulted && changed:
 			t.damage(x.Batch, " removed ") // a deleted marker still shapes the producer state
 		}

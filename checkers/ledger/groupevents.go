@@ -192,7 +192,7 @@ func (gs *Groups) foldReaderRead(pt *Part, s *Shadow, member id.Node, read typed
 		g.delivery.Waive(log, read.From, read.To)
 	}
 	g.delivery.ReadThrough(log, read.From, read.To)
-	if app := l.Processor(member); app != nil {
+	if app := l.Records.Processor(member); app != nil {
 		app.ReadPast(pt.ID, supersededIn(pt, read, batches))
 	}
 }

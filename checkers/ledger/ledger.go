@@ -4,9 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"mirrorsim/checkers/internal/facts/atomicity"
 	"mirrorsim/checkers/internal/facts/book"
-	"mirrorsim/checkers/internal/facts/processing"
 	"mirrorsim/checkers/outage"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -55,18 +53,14 @@ type Topology struct {
 // Ledger is one fold of a history. Every checker, wait, expectation, report and story reads it, so that they cannot
 // disagree about what happened. It holds nothing that grows with the length of the run but what was lost for good.
 type Ledger struct {
-	Topology   Topology
-	Clusters   int
-	Index      []slotOf          // sorted by word
-	last       slotOf            // the partition of the last event: events of one partition come in runs
-	Parts      []*Part           // by slot, in the order in which they were first seen
-	Txns       []Coordinated     // by cluster and transactional id
-	apps       []processing.App  // the processors that have been started
-	openWrites []openWrite       // never changed in place
-	atomicity  atomicity.Tracker // never changed in place
-	Now        id.Duration       // of the last event
-	Outages    outage.Set        // when each injected fault was in force
-	LastEvent  uint64            // of the last event
+	Topology  Topology
+	Clusters  int
+	Index     []slotOf    // sorted by word
+	last      slotOf      // the partition of the last event: events of one partition come in runs
+	Parts     []*Part     // by slot, in the order in which they were first seen
+	Now       id.Duration // of the last event
+	Outages   outage.Set  // when each injected fault was in force
+	LastEvent uint64      // of the last event
 
 	Metadata   Metadata   // nodes, topics, configs, ACLs and mirrors
 	Logs       Logs       // the log of each replica
@@ -75,6 +69,7 @@ type Ledger struct {
 	Histories  Histories  // the committed batches, and why any is gone
 	Mirrors    Mirrors    // mirror states, their failures and retries
 	Production Production // failovers, and which cluster is in production
+	Records    Records    // what producers have written and were told; transactions and processors
 
 	Change // of the last event
 
@@ -126,6 +121,7 @@ func (l *Ledger) bind() {
 	l.Histories.ledger = l
 	l.Mirrors.ledger = l
 	l.Production.ledger = l
+	l.Records.ledger = l
 } // end of bind
 
 // Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
@@ -148,8 +144,8 @@ func (l *Ledger) Fold(e *event.Event) {
 	case event.AdminEvents, event.OutsideEvents:
 		l.foldAdmin(e)
 	}
-	if len(l.apps) > 0 || e.Kind == event.ProcessorAssigned {
-		l.foldProcessors(e)
+	if len(l.Records.apps) > 0 || e.Kind == event.ProcessorAssigned {
+		l.Records.foldProcessors(e)
 	}
 	l.addSubject(e)
 }
@@ -174,7 +170,7 @@ func (l *Ledger) foldWorld(e *event.Event) {
 	}
 	l.Outages.Observe(e)
 	if e.Kind == event.Started && !l.Metadata.started && e.At == 0 {
-		l.bookInitialLogs()
+		l.Records.bookInitialLogs()
 		l.Groups.foldInitialOffsets()
 	}
 	l.Metadata.foldNode(e)
@@ -199,7 +195,7 @@ func (l *Ledger) foldCoordinator(e *event.Event) {
 	}
 	switch e.Kind {
 	case event.TransactionStored:
-		l.foldTransactionStored(c, typed.AsTransactionStored(e))
+		l.Records.foldTransactionStored(c, typed.AsTransactionStored(e))
 	case event.GroupStored:
 		l.Groups.foldGroupStored(c, typed.AsGroupStored(e).Group)
 	case event.OffsetStored:
@@ -275,7 +271,7 @@ func (l *Ledger) foldAdmin(e *event.Event) {
 	}
 	switch e.Kind {
 	case event.BatchSent:
-		l.foldBatchSent(typed.AsBatchSent(e))
+		l.Records.foldBatchSent(typed.AsBatchSent(e))
 	case event.BatchPolled:
 		l.Clients.foldBatchPolled(e.Node, typed.AsBatchPolled(e).Batch)
 	case event.MirrorIncludes:
@@ -294,11 +290,11 @@ func (l *Ledger) foldAdmin(e *event.Event) {
 		l.Clients.add(e.Node).adminReturned(result)
 		l.Mirrors.foldRecoveryReturned(result)
 		l.Production.foldStopReturned(result, e.Index)
-		l.foldDeletionReturned(result)
+		l.Records.foldDeletionReturned(result)
 	case event.MirrorDescribed:
 		l.Mirrors.foldDescribed(l.Cluster(e.Node), typed.AsMirrorDescribed(e))
 	case event.LogCleaned:
-		l.foldDeletionCalled(l.Cluster(e.Node), typed.AsLogCleaned(e))
-		l.foldRetentionCheck(l.Cluster(e.Node), typed.AsLogCleaned(e))
+		l.Records.foldDeletionCalled(l.Cluster(e.Node), typed.AsLogCleaned(e))
+		l.Records.foldRetentionCheck(l.Cluster(e.Node), typed.AsLogCleaned(e))
 	}
 }

@@ -256,7 +256,7 @@ func (md *Metadata) foldTopicRemoved(t id.Topic, c id.Cluster) {
 	x.Desired[c], x.Mirror[c], x.configs[c], x.Partitions[c] = record.WantNone, 0, nil, PartitionCount{}
 	for _, pt := range l.Parts {
 		if pt.ID.Topic == t {
-			l.bookkeeper(pt).topicDeleting(c)
+			l.Records.bookkeeper(pt).topicDeleting(c)
 			l.Production.recordTopicDeletion(pt, c)
 			pt.In[c] = pt.In[c].afterTopicDeletion()
 			for n, s := range pt.Replicas {

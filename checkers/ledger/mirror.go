@@ -153,7 +153,7 @@ func (ms *Mirrors) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 // foldPromotion notes that cluster c is promoted, if its current coordinator has stored a change to STOPPED.
 func (ms *Mirrors) foldPromotion(pt *Part, c id.Cluster, coordinator id.Node, stored typed.StateStored) {
 	if stored.State == record.Stopped && stored.Before != record.Stopped && !ms.IsDeposedCoordinator(c, coordinator) {
-		ms.ledger.notePromoted(pt, c)
+		ms.ledger.Records.notePromoted(pt, c)
 	}
 }
 

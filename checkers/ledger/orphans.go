@@ -13,7 +13,7 @@ import (
 // Its key is left with no value at all, although the record lies below the failover offset.
 
 // recordOrphans notes the records that the truncation of gone has orphaned in s, a log of cluster c, and its source has.
-func (l *Ledger) recordOrphans(pt *Part, c id.Cluster, s *Shadow, gone []Entry) {
+func (rs *Records) recordOrphans(pt *Part, c id.Cluster, s *Shadow, gone []Entry) {
 	if !s.Compacted || len(gone) == 0 {
 		return
 	}
@@ -24,11 +24,11 @@ func (l *Ledger) recordOrphans(pt *Part, c id.Cluster, s *Shadow, gone []Entry) 
 		}
 		return
 	}
-	source := l.Mirrors.RunningFrom(pt.In[c], c)
+	source := rs.ledger.Mirrors.RunningFrom(pt.In[c], c)
 	if source == NoCluster {
 		return
 	}
-	from := l.Logs.OfCluster(pt, source)
+	from := rs.ledger.Logs.OfCluster(pt, source)
 	for i := range s.Log {
 		if x := &s.Log[i]; x.Now != x.Batch && from != nil && from.Mirrors(x.Batch) {
 			pt.Loss.orphans.Add(c, x.Batch.Compact(func(k int) bool {

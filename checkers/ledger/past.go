@@ -25,7 +25,7 @@ func (hs *Histories) forget(pt *Part) {
 	for _, list := range pt.Loss.lists() {
 		list.Settle(low)
 	}
-	l.bookkeeper(pt).forget(low)
+	l.Records.bookkeeper(pt).forget(low)
 	for g := range l.Groups.groupsOf(pt) {
 		g.forget(low, &pt.book)
 	}

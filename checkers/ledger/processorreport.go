@@ -62,8 +62,8 @@ func (l *Ledger) ProcessorReports() (reports []ProcessorReport) {
 		candidates |= l.Production.serving(pt)
 	}
 	audits := map[id.Partition]*audit{}
-	for i := range l.apps {
-		app, unreadable := &l.apps[i], ""
+	for i := range l.Records.apps {
+		app, unreadable := &l.Records.apps[i], ""
 		var readings []processing.Logs
 		for c := range max(candidates, book.Only(0)).All() {
 			readings = append(readings, productionLogs{clusterLogs{l, c, audits}, &unreadable})
@@ -86,13 +86,13 @@ type ProcessorStay struct {
 // it judges the other ones. A stay is left out if one of its topics has been deleted, or if one of its partitions has no final log,
 // because no leader has taken over since a fault outside the fault model.
 func (l *Ledger) ProcessorStays(inProgress bool) (stays []ProcessorStay) {
-	for i := range l.apps {
-		app := &l.apps[i]
+	for i := range l.Records.apps {
+		app := &l.Records.apps[i]
 		for _, s := range app.Stays() {
 			if s.Over == inProgress {
 				continue
 			}
-			parts, ok := l.PartsOfProcessor(app, s.Cluster, s.Partition)
+			parts, ok := l.Records.PartsOfProcessor(app, s.Cluster, s.Partition)
 			if !ok || slices.ContainsFunc(parts, func(pt *Part) bool { return pt.In[s.Cluster].DamagePending() }) {
 				continue
 			}

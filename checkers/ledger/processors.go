@@ -15,40 +15,41 @@ import (
 // This file passes the events of processors to package processing. processorlogs.go shows it the logs.
 
 // foldProcessors applies an event, after the rest of the ledger has.
-func (l *Ledger) foldProcessors(e *event.Event) {
+func (rs *Records) foldProcessors(e *event.Event) {
 	switch e.Kind {
 	case event.ProcessorAssigned:
-		if l.Processor(e.Node) == nil {
-			l.apps = append(l.apps, processing.App{Client: e.Node})
+		if rs.Processor(e.Node) == nil {
+			rs.apps = append(rs.apps, processing.App{Client: e.Node})
 		}
 	case event.FetchAnswered:
-		if fetch := typed.AsFetchAnswered(e); fetch.Code == wire.OffsetOutOfRange && l.Processor(fetch.To) != nil {
-			l.Processor(fetch.To).OutOfRange(l.Cluster(e.Node), fetch.Partition)
+		if fetch := typed.AsFetchAnswered(e); fetch.Code == wire.OffsetOutOfRange && rs.Processor(fetch.To) != nil {
+			rs.Processor(fetch.To).OutOfRange(rs.ledger.Cluster(e.Node), fetch.Partition)
 		}
 	case event.IntentChanged, event.TopicRemoved, event.OffsetStored, event.ConsumerMoved:
-		for i := range l.apps {
-			app := &l.apps[i]
+		for i := range rs.apps {
+			app := &rs.apps[i]
 			app.EndStays(func(s processing.Stay) bool {
-				return s.Overtaken || !l.isLocal(app, s.Cluster, s.Partition) || l.overwrites(e, app, s)
+				return s.Overtaken || !rs.isLocal(app, s.Cluster, s.Partition) || rs.overwrites(e, app, s)
 			})
 		}
 	}
-	if app := l.Processor(e.Node); app != nil && l.inTopology(e) {
-		l.foldProcessor(app, e)
+	if app := rs.Processor(e.Node); app != nil && rs.ledger.inTopology(e) {
+		rs.foldProcessor(app, e)
 	}
 }
 
-func (l *Ledger) Processor(client id.Node) *processing.App {
-	for i := range l.apps {
-		if l.apps[i].Client == client {
-			return &l.apps[i]
+func (rs *Records) Processor(client id.Node) *processing.App {
+	for i := range rs.apps {
+		if rs.apps[i].Client == client {
+			return &rs.apps[i]
 		}
 	}
 	return nil
 }
 
 // foldProcessor applies an event of the application's own client.
-func (l *Ledger) foldProcessor(app *processing.App, e *event.Event) {
+func (rs *Records) foldProcessor(app *processing.App, e *event.Event) {
+	l := rs.ledger
 	switch x := typed.Unpack(e).(type) {
 	case typed.ProcessorAssigned:
 		app.Assign(x.Cluster, x.Partition, l.Topology.Names.BaseName(x.Output), x.WholeTopic)
@@ -56,7 +57,7 @@ func (l *Ledger) foldProcessor(app *processing.App, e *event.Event) {
 			app.Begin(x.Partition, func() processing.Past { return processing.Past{Inputs: earlier, Processed: true} })
 		}
 	case typed.OffsetFetched:
-		if l.isLocal(app, x.Cluster, x.Partition) {
+		if rs.isLocal(app, x.Cluster, x.Partition) {
 			app.BeginStay(x.Cluster, x.Partition, x.Offset)
 		}
 	case typed.ConsumerMoved:
@@ -107,8 +108,8 @@ func supersededIn(pt *Part, read typed.ConsumerRead, received []*record.Batch) (
 }
 
 // overwrites reports whether in e somebody other than the application stores its offset of the stay's partition.
-func (l *Ledger) overwrites(e *event.Event, app *processing.App, s processing.Stay) bool {
-	if e.Kind != event.OffsetStored || l.Cluster(e.Node) != s.Cluster {
+func (rs *Records) overwrites(e *event.Event, app *processing.App, s processing.Stay) bool {
+	if e.Kind != event.OffsetStored || rs.ledger.Cluster(e.Node) != s.Cluster {
 		return false
 	}
 	stored := typed.AsOffsetStored(e)
@@ -116,7 +117,8 @@ func (l *Ledger) overwrites(e *event.Event, app *processing.App, s processing.St
 }
 
 // PartsOfProcessor returns the input p and the partitions of its output topics that cluster c has. ok is false if c lacks one of these topics.
-func (l *Ledger) PartsOfProcessor(app *processing.App, c id.Cluster, p id.Partition) (parts []*Part, ok bool) {
+func (rs *Records) PartsOfProcessor(app *processing.App, c id.Cluster, p id.Partition) (parts []*Part, ok bool) {
+	l := rs.ledger
 	missing := slices.Clone(app.Outputs(p))
 	for _, pt := range l.Parts {
 		name := l.Topology.Names.BaseName(pt.ID.Topic)
@@ -129,7 +131,7 @@ func (l *Ledger) PartsOfProcessor(app *processing.App, c id.Cluster, p id.Partit
 }
 
 // isLocal reports whether cluster c has the input p and its outputs, and neither mirrors nor has been asked to mirror any of them.
-func (l *Ledger) isLocal(app *processing.App, c id.Cluster, p id.Partition) bool {
-	parts, ok := l.PartsOfProcessor(app, c, p)
-	return ok && !slices.ContainsFunc(parts, func(pt *Part) bool { return pt.In[c].Mirrored || mirrors(l.Topic(pt).Desired[c]) })
+func (rs *Records) isLocal(app *processing.App, c id.Cluster, p id.Partition) bool {
+	parts, ok := rs.PartsOfProcessor(app, c, p)
+	return ok && !slices.ContainsFunc(parts, func(pt *Part) bool { return pt.In[c].Mirrored || mirrors(rs.ledger.Topic(pt).Desired[c]) })
 }

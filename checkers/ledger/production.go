@@ -84,13 +84,13 @@ func (pr *Production) recordPromotion(pt *Part) {
 	if l.Topic(pt).Desired[f.Destination] != record.WantStopped { // the latest request did not ask for this
 		x.timeline.Request(f.Destination)
 	}
-	l.bookkeeper(pt).deleteOverdue(f.Destination)
+	l.Records.bookkeeper(pt).deleteOverdue(f.Destination)
 	f.moment = pr.nextMoment()
 	x.timeline.Promote(f.Destination, source, f.moment)
 	x.moved, x.repointed = f.moment, x.repointed&^book.Only(f.Destination)
 	l.Metadata.markFailedOver(pt)
 	pr.applyTimeline(pt, f.Source == x.Authority)
-	l.bookkeeper(pt).activated(f.Destination, f.began)
+	l.Records.bookkeeper(pt).activated(f.Destination, f.began)
 	x.inheritAborts(l.Logs.OfCluster(pt, f.Destination))
 }
 
@@ -132,7 +132,7 @@ func (pr *Production) foldProductionNamed(c id.Cluster, topic id.Topic) {
 				pt.Loss.timeline.Begin(id.Cluster(home))
 			}
 		}
-		l.bookkeeper(pt).deleteOverdue(c)
+		l.Records.bookkeeper(pt).deleteOverdue(c)
 		pt.Loss.timeline.Name(c, pr.nextMoment())
 		pt.Loss.moved = pr.moment
 		l.Metadata.markFailedOver(pt)
@@ -157,7 +157,7 @@ func (pr *Production) applyTimeline(pt *Part, tookOver bool) {
 			x.moved = pr.moment
 		}
 		pr.setAuthority(pt, current, tookOver)
-		l.bookkeeper(pt).activated(current, math.MaxUint64)
+		l.Records.bookkeeper(pt).activated(current, math.MaxUint64)
 	}
 	for i := range l.Groups.reads {
 		l.Groups.countSkips(&l.Groups.reads[i])

@@ -44,7 +44,7 @@ func (ls *Logs) foldReplica(e *event.Event) {
 		ls.foldTruncated(pt, s, e)
 	case event.StartMoved:
 		start := typed.AsStartMoved(e).LogStart
-		l.bookkeeper(pt).startMoving(e.Node, s, start)
+		l.Records.bookkeeper(pt).startMoving(e.Node, s, start)
 		if s.Compacted && s.Role == Leading {
 			s.former = formerLog{entries: slices.Clone(s.Log), start: s.Start}
 		}
@@ -53,7 +53,7 @@ func (ls *Logs) foldReplica(e *event.Event) {
 		pt.In[c].noteLogStart(s)
 		l.Histories.forget(pt)
 	case event.Compacted:
-		l.bookkeeper(pt).compacting(c, s, typed.AsCompacted(e))
+		l.Records.bookkeeper(pt).compacting(c, s, typed.AsCompacted(e))
 		ls.foldCompacted(pt, c, s, typed.AsCompacted(e))
 	case event.Refilled:
 		ls.foldRefilled(pt, s, e)
@@ -187,7 +187,7 @@ func (ls *Logs) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		s.Log[len(s.Log)-1].Produced = true
 	case event.FromStop:
 		if b.Control == record.Abort && ls.holdsClusterLog(pt, e.Node) {
-			l.abortedByStop(pt, cp, l.Cluster(e.Node), s, b.Base)
+			l.Records.abortedByStop(pt, cp, l.Cluster(e.Node), s, b.Base)
 		}
 	case event.FromCoordinator:
 		if b.Control == record.Commit {
@@ -224,7 +224,7 @@ func (ls *Logs) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 	if l.cutInGap {
 		l.cleanedTo = l.Cut[first].Cleaned
 	}
-	l.recordOrphans(pt, c, s, l.Cut)
+	l.Records.recordOrphans(pt, c, s, l.Cut)
 	l.Cut = There(l.Cut)
 	if s.Role == Leading {
 		cp.lowerFloors(s.End)

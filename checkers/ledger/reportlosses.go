@@ -91,7 +91,7 @@ func (pr *Production) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 	if again >= 0 {
 		x.Failovers = x.Failovers[:again:again]
 	} else {
-		l.noteMissedConfigs(pt, c, f.Source)
+		l.Records.noteMissedConfigs(pt, c, f.Source)
 	}
 	var source *Shadow
 	if f.Source != NoCluster {

@@ -100,29 +100,18 @@ type Coordinated struct {
 }
 
 // foldTransactionStored records the newest state of a transactional id on cluster c, and any decision to commit.
-func (l *Ledger) foldTransactionStored(c id.Cluster, stored typed.TransactionStored) {
-	i := slices.IndexFunc(l.Txns, func(x Coordinated) bool { return x.Cluster == c && x.Client == stored.TransactionalID })
+func (rs *Records) foldTransactionStored(c id.Cluster, stored typed.TransactionStored) {
+	i := slices.IndexFunc(rs.Transactions, func(x Coordinated) bool { return x.Cluster == c && x.Client == stored.TransactionalID })
 	if i < 0 {
-		i = len(l.Txns)
-		l.Txns = append(l.Txns, Coordinated{Cluster: c, Client: stored.TransactionalID})
+		i = len(rs.Transactions)
+		rs.Transactions = append(rs.Transactions, Coordinated{Cluster: c, Client: stored.TransactionalID})
 	}
-	x := &l.Txns[i]
+	x := &rs.Transactions[i]
 	x.Producer, x.Epoch = stored.ProducerID, stored.ProducerEpoch
 	x.state = stored.State
-	for _, pt := range l.Parts {
+	for _, pt := range rs.ledger.Parts {
 		pt.Loss.decided(x)
-		pt.In[c].decide(l.Logs.OfCluster(pt, c), x)
-	}
-}
-
-// reloadTransactions applies that the log s of a new transaction coordinator differs from its predecessor's in some records. Each of
-// their transactional ids goes to its newest record in that log, or is forgotten.
-func (t tracker) reloadTransactions(s *Shadow, differing []record.Transaction) {
-	for _, changed := range differing {
-		t.Txns = slices.DeleteFunc(t.Txns, func(x Coordinated) bool { return x.Cluster == t.c && x.Client == changed.Client })
-		if x, ok := s.NewestTransaction(changed.Client); ok {
-			t.Txns = append(t.Txns, Coordinated{t.c, x.Client, x.ProducerID, int32(x.ProducerEpoch), x.State})
-		}
+		pt.In[c].decide(rs.ledger.Logs.OfCluster(pt, c), x)
 	}
 }
 
@@ -164,40 +153,40 @@ func (x *Coordinated) commits(y *turned) bool {
 
 // foldTransactionReturned finishes a commit or abort. After a successful commit it notes the transaction's last acknowledged batch in
 // each partition. Those batches were acknowledged after the client's previous transaction ended.
-func (l *Ledger) foldTransactionReturned(e *event.Event) {
+func (rs *Records) foldTransactionReturned(e *event.Event) {
 	result := typed.AsTransactionReturned(e)
-	k := l.Clients.add(e.Node)
+	k := rs.ledger.Clients.add(e.Node)
 	k.finish(OpResult{Op: result.Op, Code: uint8(result.Code)})
 	previousEnd := k.ended
 	k.ended = e.Index
-	l.atomicity.Ended(e.Node, result)
+	rs.atomicity.Ended(e.Node, result)
 	if result.Code == wire.OK {
-		l.bookTransactionEnded(e.Node, result)
+		rs.bookTransactionEnded(e.Node, result)
 	}
 	if result.Code != wire.OK || !result.Commit {
 		return
 	}
-	for _, pt := range l.Parts {
+	for _, pt := range rs.ledger.Parts {
 		pt.In[result.Cluster].transactionCommitted(e.Node, result, previousEnd)
 	}
 }
 
 // abortedByStop notes the transaction that a stop on cluster c has ended with the ABORT marker at that offset of log s.
-func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shadow, marker int64) {
+func (rs *Records) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shadow, marker int64) {
 	i := slices.IndexFunc(s.Ended, func(x txn) bool { return x.marker == marker })
 	if i < 0 {
 		return
 	}
 	x := s.Ended[i]
-	y := turned{source: l.Metadata.SourceCluster(c, cp.Stop.Mirror), destination: c, producer: x.producer, epoch: x.epoch, first: x.First,
+	y := turned{source: rs.ledger.Metadata.SourceCluster(c, cp.Stop.Mirror), destination: c, producer: x.producer, epoch: x.epoch, first: x.First,
 		marker: x.marker, failovers: len(pt.Loss.Failovers), active: pt.Loss.Authority == c || !pt.Loss.involves(c)}
-	origin := l.producedOn(pt, s.At(max(y.first, s.firstBatchOf(y.producer))))
+	origin := rs.producedOn(pt, s.At(max(y.first, s.firstBatchOf(y.producer))))
 	if origin != NoCluster {
 		y.source = origin // the transaction's coordinator may be further up a chain, or on c itself
 	}
 	var source *Shadow
 	if y.source != NoCluster {
-		source = l.Logs.OfCluster(pt, y.source)
+		source = rs.ledger.Logs.OfCluster(pt, y.source)
 	}
 	switch first := s.At(y.first); {
 	case origin == NoCluster && !cp.Aligned && first != nil && (source == nil || !source.Mirrors(first.Batch)):
@@ -207,7 +196,7 @@ func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shado
 		y.committed = source.outcome(&y) == committedTxn || slices.Contains(pt.In[y.source].decided, decision{y.producer, y.epoch})
 	}
 	if y.source != NoCluster {
-		y.committed = y.committed || slices.ContainsFunc(l.Txns, func(x Coordinated) bool { return x.commits(&y) }) ||
+		y.committed = y.committed || slices.ContainsFunc(rs.Transactions, func(x Coordinated) bool { return x.commits(&y) }) ||
 			slices.ContainsFunc(pt.In[y.source].commits, func(x commit) bool {
 				return x.producer == y.producer && x.epoch == y.epoch && x.last >= y.first
 			})
@@ -238,7 +227,7 @@ func (pt *Part) promised(s *Shadow, y *turned) bool {
 }
 
 // producedOn returns the cluster on which a client wrote the batch of x, or NoCluster if that is unknown. x may be nil.
-func (l *Ledger) producedOn(pt *Part, x *Entry) id.Cluster {
+func (rs *Records) producedOn(pt *Part, x *Entry) id.Cluster {
 	for c, cp := range pt.In {
 		if x != nil && cp.History.Has(x.Batch, produced) {
 			return id.Cluster(c)
@@ -311,9 +300,9 @@ func (a *audit) turnedTransactions() []TurnedTransaction {
 
 // explainsOutcome reports whether the loss report says why transaction x, which a client heard to be committed, is not so in the log of
 // cluster c: a failover aborted it, or it hangs there. One whose COMMIT marker the coordinator has yet to write is not lost.
-func (l *Ledger) explainsOutcome(pt *Part, c id.Cluster, x *txn) bool {
+func (rs *Records) explainsOutcome(pt *Part, c id.Cluster, x *txn) bool {
 	if x.How == open {
-		return l.IsHanging(c, x) || slices.ContainsFunc(l.Txns, func(y Coordinated) bool {
+		return rs.IsHanging(c, x) || slices.ContainsFunc(rs.Transactions, func(y Coordinated) bool {
 			return y.commits(&turned{source: c, producer: x.producer, epoch: x.epoch})
 		})
 	}
@@ -321,8 +310,8 @@ func (l *Ledger) explainsOutcome(pt *Part, c id.Cluster, x *txn) bool {
 }
 
 // IsHanging tells whether no coordinator of cluster c is going to end the open transaction x.
-func (l *Ledger) IsHanging(c id.Cluster, x *txn) bool {
-	return !slices.ContainsFunc(l.Txns, func(y Coordinated) bool {
+func (rs *Records) IsHanging(c id.Cluster, x *txn) bool {
+	return !slices.ContainsFunc(rs.Transactions, func(y Coordinated) bool {
 		prepared := y.state == record.PrepareCommit || y.state == record.PrepareAbort // which may have raised the epoch
 		return y.Cluster == c && y.Producer == x.producer && (prepared && y.Epoch >= x.epoch ||
 			y.state == record.TransactionOngoing && y.Epoch == x.epoch)
@@ -330,10 +319,10 @@ func (l *Ledger) IsHanging(c id.Cluster, x *txn) bool {
 }
 
 // AwaitsCoordinator reports whether a client of cluster c began the open transaction x, and its coordinator has yet to end it.
-func (l *Ledger) AwaitsCoordinator(pt *Part, c id.Cluster, x *txn) bool {
+func (rs *Records) AwaitsCoordinator(pt *Part, c id.Cluster, x *txn) bool {
 	first := pt.In[c].History.At(x.First) // empty once every log has deleted the batch
 	local := len(first) == 0 || slices.ContainsFunc(first, func(b committed.Batch) bool { return b.Produced && b.ProducerID == x.producer })
-	return local && !x.below && !l.IsHanging(c, x)
+	return local && !x.below && !rs.IsHanging(c, x)
 }
 
 func (a *audit) hangingTransactions() []HangingTransaction {
@@ -344,7 +333,7 @@ func (a *audit) hangingTransactions() []HangingTransaction {
 			continue
 		}
 		for i := range s.Open {
-			if x := &s.Open[i]; a.IsHanging(id.Cluster(c), x) {
+			if x := &s.Open[i]; a.Records.IsHanging(id.Cluster(c), x) {
 				all = append(all, HangingTransaction{id.Cluster(c), x.producer, x.epoch, x.First, a.Now - x.at})
 			}
 		}
@@ -382,4 +371,15 @@ func (a *audit) duplicates() []DuplicateRecord {
 		}
 	}
 	return all
+}
+
+// reloadTransactions applies that the log s of a new transaction coordinator differs from its predecessor's in some records. Each of
+// their transactional ids goes to its newest record in that log, or is forgotten.
+func (rs *Records) reloadTransactions(c id.Cluster, s *Shadow, differing []record.Transaction) {
+	for _, changed := range differing {
+		rs.Transactions = slices.DeleteFunc(rs.Transactions, func(x Coordinated) bool { return x.Cluster == c && x.Client == changed.Client })
+		if x, ok := s.NewestTransaction(changed.Client); ok {
+			rs.Transactions = append(rs.Transactions, Coordinated{c, x.Client, x.ProducerID, int32(x.ProducerEpoch), x.State})
+		}
+	}
 }

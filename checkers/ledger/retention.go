@@ -25,7 +25,8 @@ func (t *Topic) intendedPolicy(c id.Cluster) retention.Policy {
 }
 
 // foldRetentionCheck notes a retention check on cluster c. A leader may be deposed before it finishes the check.
-func (l *Ledger) foldRetentionCheck(c id.Cluster, cleaned typed.LogCleaned) {
+func (rs *Records) foldRetentionCheck(c id.Cluster, cleaned typed.LogCleaned) {
+	l := rs.ledger
 	requested := cleaned.Op != 0
 	pt := l.Seek(cleaned.Partition)
 	if pt == nil || requested || cleaned.Cleaning != event.DeleteBefore {
@@ -66,9 +67,10 @@ func (k bookkeeper) deleteOverdue(standby id.Cluster) {
 }
 
 // noteMissedConfigs records which retention configs cluster c lacks as it takes over from source.
-func (l *Ledger) noteMissedConfigs(pt *Part, c, source id.Cluster) {
+func (rs *Records) noteMissedConfigs(pt *Part, c, source id.Cluster) {
+	l := rs.ledger
 	for _, key := range retention.Keys {
-		want := l.inheritedConfig(pt, c, source, key, l.Clusters)
+		want := rs.inheritedConfig(pt, c, source, key, l.Clusters)
 		if own := l.Topic(pt).Config(c, key); want != own.intended() {
 			config := l.Metadata.topicToChange(pt.Topic).configToChange(c, key)
 			config.missed, config.ofSource = true, want
@@ -79,14 +81,15 @@ func (l *Ledger) noteMissedConfigs(pt *Part, c, source id.Cluster) {
 // inheritedConfig returns the value that a config is meant to have on cluster c, which mirrors source. That is the source's, from at
 // most hops mirrors up the chain, unless the operator has excluded the config from the sync or has chosen a value for c. A value from
 // before the start is such a choice only if no sync would overwrite it.
-func (l *Ledger) inheritedConfig(pt *Part, c, source id.Cluster, key record.ConfigKey, hops int) retention.Config {
+func (rs *Records) inheritedConfig(pt *Part, c, source id.Cluster, key record.ConfigKey, hops int) retention.Config {
+	l := rs.ledger
 	t := l.Topic(pt)
 	own := t.Config(c, key)
 	excludes := func(x SyncLists) bool { return x.Cluster == c && x.Mirror == t.Mirror[c] && x.Excluded[key] }
 	if hops == 0 || source == NoCluster || !pt.In[source].Registered || slices.ContainsFunc(l.Topology.Sync, excludes) {
 		return own.intended()
 	}
-	theirs := l.inheritedConfig(pt, source, l.Mirrors.Upstream(pt, source), key, hops-1)
+	theirs := rs.inheritedConfig(pt, source, l.Mirrors.Upstream(pt, source), key, hops-1)
 	if own.byUser() && (own.Index > pt.In[c].Began || !theirs.Set) {
 		return own.value()
 	}

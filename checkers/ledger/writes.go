@@ -21,7 +21,7 @@ type bookkeeper struct {
 	pt *Part
 }
 
-func (l *Ledger) bookkeeper(pt *Part) bookkeeper { return bookkeeper{l, pt} }
+func (rs *Records) bookkeeper(pt *Part) bookkeeper { return bookkeeper{rs.ledger, pt} }
 
 // openWrite is an acknowledged batch of a transaction that its client has not ended yet.
 type openWrite struct {
@@ -32,8 +32,8 @@ type openWrite struct {
 }
 
 // foldBatchSent keeps the records of a pending produce, which no broker may ever append.
-func (l *Ledger) foldBatchSent(sent typed.BatchSent) {
-	for _, cp := range l.addPart(sent.Partition).In {
+func (rs *Records) foldBatchSent(sent typed.BatchSent) {
+	for _, cp := range rs.ledger.addPart(sent.Partition).In {
 		cp.built(sent.Op, sent.Batch)
 	}
 }
@@ -64,8 +64,8 @@ func (k bookkeeper) acknowledged(c id.Cluster, o *Op, base int64, e *event.Event
 		}
 	}
 	if b.Transactional {
-		k.openWrites = append(slices.Clip(k.openWrites), openWrite{o.Client, c, k.pt.Slot, b})
-		k.atomicity.Acknowledged(o.Client, c, k.pt.ID, b)
+		k.Records.openWrites = append(slices.Clip(k.Records.openWrites), openWrite{o.Client, c, k.pt.Slot, b})
+		k.Records.atomicity.Acknowledged(o.Client, c, k.pt.ID, b)
 	}
 }
 
@@ -83,10 +83,10 @@ func (pt *Part) bookCommitted(b *record.Batch) {
 
 // bookInitialLogs counts the committed records of the initial logs as promised by the first writable cluster that has them. A record
 // that only a mirror has was deleted or truncated on its source before the history began.
-func (l *Ledger) bookInitialLogs() {
-	for _, pt := range l.Parts {
+func (rs *Records) bookInitialLogs() {
+	for _, pt := range rs.ledger.Parts {
 		for c, cp := range pt.In {
-			log := l.Logs.OfCluster(pt, id.Cluster(c))
+			log := rs.ledger.Logs.OfCluster(pt, id.Cluster(c))
 			for i := 0; !cp.Mirrored && log != nil && i < len(log.Log); i++ {
 				for w := range pt.book.Of(log.Log[i].Now) {
 					if !w.Promised && log.Start <= w.Offset && w.Offset < log.HighWatermark {
@@ -100,21 +100,21 @@ func (l *Ledger) bookInitialLogs() {
 }
 
 // bookTransactionEnded promises the records of a transaction that its client has committed. The client's earlier transactions are over.
-func (l *Ledger) bookTransactionEnded(client id.Node, result typed.TransactionReturned) {
+func (rs *Records) bookTransactionEnded(client id.Node, result typed.TransactionReturned) {
 	var others []openWrite
-	for _, x := range l.openWrites {
+	for _, x := range rs.openWrites {
 		same := x.batch.ProducerID == result.ProducerID && int32(x.batch.ProducerEpoch) == result.ProducerEpoch
 		switch {
 		case x.client != client || x.cluster != result.Cluster:
 			others = append(others, x)
 		case same && result.Commit:
-			book := &l.Parts[x.slot].book
+			book := &rs.ledger.Parts[x.slot].book
 			for w := range book.Of(x.batch) {
 				book.Promise(w)
 			}
 		}
 	}
-	l.openWrites = others
+	rs.openWrites = others
 }
 
 // startMoving notes the records that a leader is about to delete by moving the start of its log s. A read-only leader deletes
@@ -281,13 +281,13 @@ func (k bookkeeper) forget(low int64) {
 		unpromised := !w.Promised && (!w.Acknowledged || w.RemovedBy != 0)
 		return w.Batch.Last < low && (deleted || unpromised) && !k.pt.Loss.mentions(w) && !k.skipped(w)
 	})
-	k.atomicity.Forget(k.knows)
+	k.Records.atomicity.Forget(k.knows)
 }
 
 // isProcessed reports whether a processor reads or writes the topic.
 func (k bookkeeper) isProcessed() bool {
 	topic := k.pt.ID.Topic
-	return slices.ContainsFunc(k.apps, func(app processing.App) bool { return app.Uses(topic, k.Topology.Names.BaseName(topic)) })
+	return slices.ContainsFunc(k.Records.apps, func(app processing.App) bool { return app.Uses(topic, k.Topology.Names.BaseName(topic)) })
 }
 
 // skipped reports whether a group has skipped w.

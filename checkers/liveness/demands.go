@@ -325,13 +325,13 @@ func (v Judge) damageToReplication(t Task) string {
 // damageToProcessor describes the damage that can block the transactions of t's consumer, if it is a processor.
 func (v Judge) damageToProcessor(t Task) string {
 	l := v.ledger
-	app := l.Processor(t.client)
+	app := l.Records.Processor(t.client)
 	if app == nil {
 		return ""
 	}
 	here := depend.At(t.Cluster, t.Pt.ID)
 	dependencies := []depend.Dependency{here.TransactionalID(t.client)}
-	parts, _ := l.PartsOfProcessor(app, t.Cluster, t.Pt.ID)
+	parts, _ := l.Records.PartsOfProcessor(app, t.Cluster, t.Pt.ID)
 	for _, pt := range parts {
 		dependencies = append(dependencies, depend.At(t.Cluster, pt.ID).Processing(t.client)...)
 	}

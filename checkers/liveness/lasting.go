@@ -215,7 +215,7 @@ func (v Judge) mayNeed(t Task) []placed {
 		return v.neededToMirror(own)
 	}
 	needed := append(v.internal(t.Cluster, isOffsetsTopic), own)
-	if app := v.ledger.Processor(t.client); app != nil {
+	if app := v.ledger.Records.Processor(t.client); app != nil {
 		needed = append(needed, v.neededToProcess(app, own)...)
 	}
 	// The marker that a read_committed consumer waits for can come from any cluster up the chain.
@@ -229,7 +229,7 @@ func (v Judge) mayNeed(t Task) []placed {
 // neededToProcess returns the partitions that the transactions of a processor write to.
 func (v Judge) neededToProcess(app *processing.App, input placed) []placed {
 	needed := v.internal(input.cluster, isTransactionsTopic)
-	parts, _ := v.ledger.PartsOfProcessor(app, input.cluster, input.pt.ID)
+	parts, _ := v.ledger.Records.PartsOfProcessor(app, input.cluster, input.pt.ID)
 	for _, pt := range parts {
 		needed = append(needed, placed{pt, input.cluster})
 	}

@@ -82,17 +82,17 @@ func (v Judge) coordinatorWait(p placed) wait {
 		origin = l.Mirrors.Upstream(p.pt, origin)
 	}
 	log := l.Logs.OfLeader(p.pt, origin)
-	if log == nil || len(log.Open) == 0 || l.IsHanging(origin, &log.Open[0]) {
+	if log == nil || len(log.Open) == 0 || l.Records.IsHanging(origin, &log.Open[0]) {
 		return wait{}
 	}
-	owner := slices.IndexFunc(l.Txns, func(x ledger.Coordinated) bool { return x.Cluster == origin && x.Producer == log.Open[0].Producer() })
+	owner := slices.IndexFunc(l.Records.Transactions, func(x ledger.Coordinated) bool { return x.Cluster == origin && x.Producer == log.Open[0].Producer() })
 	for _, states := range v.internal(origin, isTransactionsTopic) {
 		cp, stored := states.state(), l.Logs.OfCluster(states.pt, origin)
 		minISR := min(int(l.Topic(states.pt).MinISR[origin]), cp.Assigned.Len())
 		if stored == nil || (cp.Assigned&v.core|cp.ISR).Len() >= minISR {
 			continue
 		}
-		if _, coordinates := stored.NewestTransaction(l.Txns[owner].Client); coordinates {
+		if _, coordinates := stored.NewestTransaction(l.Records.Transactions[owner].Client); coordinates {
 			return wait{blockedCoordinator, cp.Assigned &^ v.core}
 		}
 	}

@@ -67,7 +67,7 @@ func (x *noOpenTransaction) checkOpen(f *Head, r *checks.Reporter) {
 	for n, log := range f.Part.Replicas {
 		// A replica that has lost its tail in a power loss copies it again.
 		for i := 0; log != nil && f.ISR.Has(id.Node(n)) && log.LostEnd == 0 && i < len(log.Open); i++ {
-			if t := &log.Open[i]; t.First < x.limit && (!x.cancelled || !f.Ledger.AwaitsCoordinator(f.Part, f.Cluster, t)) {
+			if t := &log.Open[i]; t.First < x.limit && (!x.cancelled || !f.Ledger.Records.AwaitsCoordinator(f.Part, f.Cluster, t)) {
 				class := checks.Derived(r, f.Ledger, at, x.began, x.dependenciesOf(f, t.Producer())...)
 				subject := f.subject(symptom.OpenTransaction).On(id.Node(n)).At(x.limit).Transaction(t.First)
 				class.Violated(property.NoOpenTransaction, f.violation(subject, t.Index, fmt.Sprintf("%s is STOPPED at offset %d", f, x.limit),

@@ -241,7 +241,7 @@ func fencedProducer(l *ledger.Ledger, cp *ledger.ClusterPart, c id.Cluster, o *l
 		h := pt.In[c].History.Batches
 		return len(h) > 0 && len(h[0].Transactions) > 0 && pt.In[c].LeaderEpoch > 0
 	})
-	return slices.ContainsFunc(l.Txns, func(x ledger.Coordinated) bool {
+	return slices.ContainsFunc(l.Records.Transactions, func(x ledger.Coordinated) bool {
 		return x.Cluster == c && x.Client == o.Client && (x.Producer != o.Producer || x.Epoch > o.Epoch || moved && !inLog)
 	})
 }
