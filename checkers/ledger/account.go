@@ -14,6 +14,15 @@ import (
 	"mirrorsim/model/record"
 )
 
+// Accounting gives each record one [Fate] on each cluster that has to serve it. The loss reports and the reports on processors and
+// transactions all come from that account. It has no state, and Fold never calls it.
+//
+// It looks at the cluster's log first. If the record is not there, the partition's [Losses] name the cause. If they do not, the book says
+// whether the record was deleted on purpose, and at which failover it was left behind. Otherwise its loss is unexplained.
+type Accounting struct {
+	ledger *Ledger
+}
+
 // Fate is what has become of a record on one cluster: readable, superseded, deleted, or lost in a named category.
 type Fate = book.Fate
 
@@ -27,17 +36,17 @@ type AccountEntry struct {
 	DeletedByCopy bool
 }
 
-// Account returns the fate of each record of p on each cluster that has to serve it, by offset. It is the only place that decides what is
+// Of returns the fate of each record of p on each cluster that has to serve it, by offset. It is the only place that decides what is
 // lost: the loss report, loss-accounted and the no-loss expectation all follow from it.
 //
 // It covers the records that were acknowledged and, in a transaction, committed, and any other record that a failover, a truncation or a
 // fault has removed. Records that were deleted on purpose drop out once they are below every log start offset.
-func (l *Ledger) Account(p id.Partition) (entries []AccountEntry) {
-	pt := l.Seek(p)
+func (ac *Accounting) Of(p id.Partition) (entries []AccountEntry) {
+	pt := ac.ledger.Seek(p)
 	if pt == nil {
 		return nil
 	}
-	a, all := l.newAudit(pt), pt.book.All()
+	a, all := ac.newAudit(pt), pt.book.All()
 	for i := range all {
 		entries = a.appendFates(entries, &all[i], true)
 	}
@@ -45,13 +54,13 @@ func (l *Ledger) Account(p id.Partition) (entries []AccountEntry) {
 }
 
 // IsStray reports whether the record of an entry of p was written to a cluster that was not in production then.
-func (l *Ledger) IsStray(p id.Partition, x AccountEntry) bool {
-	pt := l.Seek(p)
+func (ac *Accounting) IsStray(p id.Partition, x AccountEntry) bool {
+	pt := ac.ledger.Seek(p)
 	if pt == nil {
 		return false
 	}
 	w := pt.book.Find(book.Key{Offset: x.Offset, Record: record.Record{Key: x.Key, Value: x.Value}})
-	return w != nil && !l.Production.productionOf(pt).ByProduction(x.On, production.Act{Cluster: w.Cluster, At: w.Written})
+	return w != nil && !ac.ledger.Production.productionOf(pt).ByProduction(x.On, production.Act{Cluster: w.Cluster, At: w.Written})
 }
 
 // audit decides the fates of the records of one partition.
@@ -76,7 +85,8 @@ type removal struct {
 	epoch   int32 // of the batch there
 }
 
-func (l *Ledger) newAudit(pt *Part) *audit {
+func (ac *Accounting) newAudit(pt *Part) *audit {
+	l := ac.ledger
 	a := &audit{Ledger: l, pt: pt, timeline: l.Production.productionOf(pt), serving: l.Production.serving(pt), logs: make([]searchable, len(pt.In))}
 	for c, cp := range pt.In {
 		if cp.Registered {
@@ -88,7 +98,7 @@ func (l *Ledger) newAudit(pt *Part) *audit {
 	}
 	a.failovers, a.declared = l.Production.leadingPart(pt).Loss.Failovers, a.timeline.DeclaredMoves()
 	a.forgottenOn = sync.OnceValues(func() (id.Cluster, bool) { return l.Production.ForgottenOn(pt.ID) })
-	x, after := &pt.Loss, l.After(pt)
+	x, after := &pt.Loss, ac.writtenAfterFailover(pt)
 	a.addRemovals(book.Unexplained, x.Unexplained.All(), a.neverCopiedAgain(after), a.orphansOfProduction())
 	a.addRemovals(book.Faulted, x.lostToFaults())
 	a.addRemovals(book.NotMirrored, x.leftByFailovers(), a.leftByDeclaration(after, x.Discarded.All(), x.trimmed.All()))

@@ -13,13 +13,13 @@ type BrokenTransaction = atomicity.Broken
 
 // BrokenTransactions returns the transactions that failovers have broken. Unlike a [LossReport], each covers several partitions, and
 // also records whose commit no producer was told of.
-func (l *Ledger) BrokenTransactions() []BrokenTransaction {
-	return l.Records.atomicity.Broken(productionView{l, map[id.Partition]*audit{}})
+func (ac *Accounting) BrokenTransactions() []BrokenTransaction {
+	return ac.ledger.Records.atomicity.Broken(productionView{ac.ledger, map[id.Partition]*audit{}})
 }
 
 // knows reports whether the book of p still has a record of b.
-func (l *Ledger) knows(p id.Partition, b *record.Batch) bool {
-	for range l.Seek(p).book.Of(b) {
+func (ac *Accounting) knows(p id.Partition, b *record.Batch) bool {
+	for range ac.ledger.Seek(p).book.Of(b) {
 		return true
 	}
 	return false
@@ -33,7 +33,7 @@ type productionView struct {
 
 func (v productionView) audit(p id.Partition) *audit {
 	if v.audits[p] == nil {
-		v.audits[p] = v.ledger.newAudit(v.ledger.Seek(p))
+		v.audits[p] = v.ledger.Accounting.newAudit(v.ledger.Seek(p))
 	}
 	return v.audits[p]
 }

@@ -164,7 +164,7 @@
 //
 // # The account of records
 //
-// [Ledger.Account] gives each record one [Fate] on each cluster that has to serve it. It is the only place that decides what is lost. It
+// [Accounting.Of] gives each record one [Fate] on each cluster that has to serve it. It is the only place that decides what is lost. It
 // looks at the cluster's standing log first. If the record is not there, the lists of the next section name the cause. If they do not, the
 // partition's book says whether the record was deleted on purpose, and its trail says at which failover it was left behind
 // ([mirrorsim/checkers/internal/facts/production]). Otherwise its loss is unexplained. The reports on processors use the same account.
@@ -174,7 +174,7 @@
 //     [mirrorsim/checkers/internal/facts/production]. The audit of account.go and absent.go decides the fates, with searchable.go to find a
 //     record in a log and availability.go and replicaset.go to tell whether a consumer can reach it. retention.go says whether a record
 //     has outlived retention.ms. processorlogs.go shows the account to [mirrorsim/checkers/internal/facts/processing].
-//   - Accessors: [Ledger.Account], LossReport.Missing for the records that are gone, and [LossReport.Lossless] for the verdict.
+//   - Accessors: [Accounting.Of], LossReport.Missing for the records that are gone, and [LossReport.Lossless] for the verdict.
 //   - Readers: loss, runner, and the reports in scenarios.
 //
 // # Failovers and the loss report

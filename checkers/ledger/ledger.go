@@ -70,6 +70,7 @@ type Ledger struct {
 	Mirrors    Mirrors    // mirror states, their failures and retries
 	Production Production // failovers, and which cluster is in production
 	Records    Records    // what producers have written and were told; transactions and processors
+	Accounting Accounting // what has become of each record
 
 	Change // of the last event
 
@@ -122,7 +123,8 @@ func (l *Ledger) bind() {
 	l.Mirrors.ledger = l
 	l.Production.ledger = l
 	l.Records.ledger = l
-} // end of bind
+	l.Accounting.ledger = l
+}
 
 // Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
 func (l *Ledger) Fold(e *event.Event) {

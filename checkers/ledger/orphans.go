@@ -39,20 +39,20 @@ func (rs *Records) recordOrphans(pt *Part, c id.Cluster, s *Shadow, gone []Entry
 	}
 }
 
-// Orphans returns the orphans that the log of the cluster in charge has neither copied again nor superseded.
-func (l *Ledger) Orphans(pt *Part) []Loss {
+// orphans returns the orphans that the log of the cluster in charge has neither copied again nor superseded.
+func (ac *Accounting) orphans(pt *Part) []Loss {
 	if pt.Loss.Authority == NoCluster {
 		return nil
 	}
 	var lost LossList
-	final, active := l.Logs.OfCluster(pt, pt.Loss.Authority), depend.At(pt.Loss.Authority, pt.ID)
+	final, active := ac.ledger.Logs.OfCluster(pt, pt.Loss.Authority), depend.At(pt.Loss.Authority, pt.ID)
 	for _, g := range pt.Loss.orphans.Live {
 		if final == nil || !final.Mirrors(g.Batch) {
 			continue
 		}
 		lost.Add(g.Cluster, g.Batch.Compact(func(k int) bool {
 			newer := active.Log(committed.Supersedes(g.Batch.Records[k].Key, g.Batch.Base)) // a fault may have removed the newer value
-			return final.lacksKey(g.Batch, k) && l.Histories.DamageTo(newer) == "" && !slices.ContainsFunc(lost.Live, func(o Loss) bool {
+			return final.lacksKey(g.Batch, k) && ac.ledger.Histories.DamageTo(newer) == "" && !slices.ContainsFunc(lost.Live, func(o Loss) bool {
 				return slices.Contains(o.Batch.Records, g.Batch.Records[k]) // another replica orphaned it too
 			})
 		}))
@@ -66,7 +66,7 @@ func (a *audit) orphansOfProduction() []Loss {
 	if inCharge := a.pt.Loss.Authority; inCharge == NoCluster || a.serving != 0 && !a.serving.Has(inCharge) {
 		return nil
 	}
-	return a.Orphans(a.pt)
+	return a.Accounting.orphans(a.pt)
 }
 
 // lacksKey reports whether the k-th record of b is missing from s, although nothing in s deletes, aborts or supersedes it.

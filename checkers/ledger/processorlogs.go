@@ -24,7 +24,7 @@ type clusterLogs struct {
 // auditOf returns the audit of p, or nil if the history has not shown that partition.
 func (v clusterLogs) auditOf(p id.Partition) *audit {
 	if pt := v.ledger.Seek(p); pt != nil && v.audits[p] == nil {
-		v.audits[p] = v.ledger.newAudit(pt)
+		v.audits[p] = v.ledger.Accounting.newAudit(pt)
 	}
 	return v.audits[p]
 }

@@ -56,7 +56,8 @@ func (r *ProcessorReport) Summary() string {
 
 // ProcessorReports judges each processor that has been started, where production is now. If that is undecided, an input has every fault
 // that it has on some candidate.
-func (l *Ledger) ProcessorReports() (reports []ProcessorReport) {
+func (ac *Accounting) ProcessorReports() (reports []ProcessorReport) {
+	l := ac.ledger
 	var candidates book.Clusters
 	for _, pt := range l.Parts {
 		candidates |= l.Production.serving(pt)
@@ -85,7 +86,8 @@ type ProcessorStay struct {
 // ProcessorStays judges the stays that the last IntentChanged, TopicRemoved, OffsetStored or ConsumerMoved has ended. With inProgress,
 // it judges the other ones. A stay is left out if one of its topics has been deleted, or if one of its partitions has no final log,
 // because no leader has taken over since a fault outside the fault model.
-func (l *Ledger) ProcessorStays(inProgress bool) (stays []ProcessorStay) {
+func (ac *Accounting) ProcessorStays(inProgress bool) (stays []ProcessorStay) {
+	l := ac.ledger
 	for i := range l.Records.apps {
 		app := &l.Records.apps[i]
 		for _, s := range app.Stays() {

@@ -63,7 +63,7 @@ type LossReport struct {
 	Alignments []Alignment
 
 	Promised int            // how many records were acknowledged and, in a transaction, committed
-	Missing  []AccountEntry // the entries of [Ledger.Account] whose record is gone
+	Missing  []AccountEntry // the entries of [Accounting.Of] whose record is gone
 
 	// Owed has the entries of Missing that break the promise of no loss: the producer was told of the record's commit, and production
 	// has not deleted it. Missed has the records for which a group breaks it. See [LossReport.Lossless].
@@ -140,7 +140,7 @@ func (l *Ledger) LossReports() []LossReport {
 		if l.Topic(pt).Internal {
 			continue
 		}
-		r := l.newAudit(pt).report()
+		r := l.Accounting.newAudit(pt).report()
 		surprises := len(r.Hanging) + len(r.Returned) + len(r.Undeleted) + len(r.Unaborted) + len(r.Uncommitted)
 		if pt.Loss.Judged(pt) || len(r.Missing)+len(r.Missed)+surprises > 0 || r.StayedOn != NoCluster {
 			all = append(all, r)
@@ -152,7 +152,7 @@ func (l *Ledger) LossReports() []LossReport {
 // LossReport is the report of partition p.
 func (l *Ledger) LossReport(p id.Partition) LossReport {
 	if pt := l.Seek(p); pt != nil {
-		return l.newAudit(pt).report()
+		return l.Accounting.newAudit(pt).report()
 	}
 	return LossReport{Partition: p, Authority: NoCluster, StayedOn: NoCluster}
 }
@@ -205,16 +205,16 @@ func (r *LossReport) list(fate Fate, x LostRecord) {
 	*list = slices.Insert(*list, at, x)
 }
 
-// After is what old sources have taken since their failover and still hold alone.
-func (l *Ledger) After(pt *Part) []Loss {
+// writtenAfterFailover is what old sources have taken since their failover and still hold alone.
+func (ac *Accounting) writtenAfterFailover(pt *Part) []Loss {
 	x := &pt.Loss
 	if x.Authority == NoCluster {
 		return nil
 	}
-	other := l.Logs.OfCluster(pt, x.Authority)
+	other := ac.ledger.Logs.OfCluster(pt, x.Authority)
 	var all LossList
 	for c := range pt.In {
-		own := l.Logs.OfCluster(pt, id.Cluster(c))
+		own := ac.ledger.Logs.OfCluster(pt, id.Cluster(c))
 		d := x.Departure(id.Cluster(c))
 		if !d.Known || id.Cluster(c) == x.Authority || own == nil || other == nil {
 			continue

@@ -13,7 +13,7 @@ import (
 )
 
 // Losses has the failovers of one partition, and lists the batches that each truncation, fault or failover removed or left behind.
-// The lists are the causes from which [Ledger.Account] names a loss. They do not decide whether a record is lost.
+// The lists are the causes from which [Accounting.Of] names a loss. They do not decide whether a record is lost.
 //
 // Authority is the cluster in production, or the most recent of several candidates. Package production defines it, from these steps:
 //   - A stop counts once it is done, which is when STOPPED takes effect, whatever state it was accepted in. If the log was not aligned

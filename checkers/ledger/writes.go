@@ -281,7 +281,7 @@ func (k bookkeeper) forget(low int64) {
 		unpromised := !w.Promised && (!w.Acknowledged || w.RemovedBy != 0)
 		return w.Batch.Last < low && (deleted || unpromised) && !k.pt.Loss.mentions(w) && !k.skipped(w)
 	})
-	k.Records.atomicity.Forget(k.knows)
+	k.Records.atomicity.Forget(k.Accounting.knows)
 }
 
 // isProcessed reports whether a processor reads or writes the topic.

@@ -292,7 +292,7 @@ func (v view) CheckResults(e format.ExactlyOnce) error {
 	if !v.At.complete {
 		return nil
 	}
-	for _, x := range v.Ledger().ProcessorReports() {
+	for _, x := range v.Ledger().Accounting.ProcessorReports() {
 		if x.Client != v.Node[e.Client] {
 			continue
 		}
@@ -317,5 +317,5 @@ func (v view) processorActivity() (read int64, busy bool) {
 		return !busy
 	})
 	unfinished := func(x ledger.ProcessorReport) bool { return len(x.NoResult) > 0 || x.Undecided > 0 }
-	return read, busy || slices.ContainsFunc(v.Ledger().ProcessorReports(), unfinished)
+	return read, busy || slices.ContainsFunc(v.Ledger().Accounting.ProcessorReports(), unfinished)
 }

@@ -18,6 +18,7 @@ var specimenValues = map[string]int64{
 
 	// A part points back to its ledger.
 	"Metadata.ledger":   0,
+	"Accounting.ledger": 0,
 	"Records.ledger":    0,
 	"Production.ledger": 0,
 	"Mirrors.ledger":    0,
@@ -68,7 +69,7 @@ var fieldRules = []rule{
 	{omitted, "an incarnation, named by its offset in the metadata log: it is left out as event indexes are", `
 		Event.Life proposal.life entry.Life factReader.lives`},
 	{omitted, "it points back to the ledger", `
-		Metadata.ledger Logs.ledger Clients.ledger Groups.ledger Histories.ledger Mirrors.ledger Production.ledger Records.ledger`},
+		Metadata.ledger Logs.ledger Clients.ledger Groups.ledger Histories.ledger Mirrors.ledger Production.ledger Records.ledger Accounting.ledger`},
 	{omitted, "the same in every world of a search", `
 		Ledger.Topology Node.Cluster Suite.byKind Reporter.selected`},
 	{omitted, "set when the run ends, and no world is compared after that", `

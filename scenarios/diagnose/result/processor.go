@@ -36,7 +36,7 @@ func (p Processor) exact() bool {
 }
 
 func (b *builder) addProcessors() {
-	for _, r := range b.l.ProcessorReports() {
+	for _, r := range b.l.Accounting.ProcessorReports() {
 		row := Processor{
 			Name:       b.names.Node(r.Client),
 			Inputs:     r.Inputs,

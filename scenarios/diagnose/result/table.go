@@ -77,7 +77,7 @@ func New(l *ledger.Ledger, tl *timeline.Timeline) *Table {
 			b.addTopic(reports)
 		}
 	}
-	b.Transactions = brokenTransactions(b.names, l.BrokenTransactions())
+	b.Transactions = brokenTransactions(b.names, l.Accounting.BrokenTransactions())
 	b.Notes = append(transactionNotes(b.Transactions), notes(b.names, reports)...)
 	if tl != nil {
 		b.pinNote(unstoppedNote(b.names, tl.Unstopped()))

@@ -23,7 +23,7 @@ func (p *processors) check() {
 		return
 	}
 	all := p.run.Layout().Scenario.Expect
-	reports := slices.DeleteFunc(p.run.Ledger().ProcessorReports(), func(x ledger.ProcessorReport) bool { return x.Rehearsal })
+	reports := slices.DeleteFunc(p.run.Ledger().Accounting.ProcessorReports(), func(x ledger.ProcessorReport) bool { return x.Rehearsal })
 	for _, report := range reports {
 		app := p.run.Ledger().Name(report.Client)
 		own := slices.IndexFunc(all, func(e format.Expect) bool {

@@ -81,7 +81,7 @@ func compareAccount(t *testing.T, seed uint64, config protocol.Config, counts ma
 	}
 	clients.readWhenQuiet()
 	for _, p := range r.Ledger().Partitions() {
-		if difference := clients.compare(p, r.Ledger().Account(p), counts); difference != "" {
+		if difference := clients.compare(p, r.Ledger().Accounting.Of(p), counts); difference != "" {
 			differences = append(differences, r.Names.Partition(p)+": "+difference)
 		}
 	}

@@ -63,7 +63,7 @@ func BreachesOfEntry(l *ledger.Ledger, p id.Partition, x ledger.AccountEntry) Br
 		Category:      ledger.Category(x.Fate),
 		On:            x.On,
 		Why:           x.Why,
-		Stray:         l.IsStray(p, x),
+		Stray:         l.Accounting.IsStray(p, x),
 		DeletedByCopy: x.DeletedByCopy,
 	}
 }

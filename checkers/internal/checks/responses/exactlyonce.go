@@ -24,13 +24,13 @@ func (exactlyOnceChecker) Kinds() []event.Kind {
 func (c exactlyOnceChecker) Clone() checks.Checker { return c }
 
 func (exactlyOnceChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
-	for _, stay := range l.ProcessorStays(false) {
+	for _, stay := range l.Accounting.ProcessorStays(false) {
 		judgeStay(l, &stay, e, r)
 	}
 }
 
 func (exactlyOnceChecker) Finish(l *ledger.Ledger, r *checks.Reporter) {
-	for _, stay := range l.ProcessorStays(true) {
+	for _, stay := range l.Accounting.ProcessorStays(true) {
 		judgeStay(l, &stay, &event.Event{At: l.Now}, r)
 	}
 }
