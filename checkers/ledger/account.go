@@ -70,7 +70,7 @@ type audit struct {
 	timeline  *production.Timeline
 	serving   book.Clusters
 	promoting book.Clusters // those that were asked to stop mirroring, and have not finished
-	logs      []searchable  // the standing logs, by cluster
+	logs      []searchable  // by cluster
 	removals  map[book.Key][]removal
 	failovers []Failover        // that have moved the partition's clients
 	declared  []production.Move // the moves of production without a failover
@@ -136,7 +136,7 @@ func (a *audit) addRemovals(fate Fate, lists ...[]Loss) {
 
 // leftByFailovers returns the batches that a failover has left behind. A drill has left nothing.
 func (x *Losses) leftByFailovers() []Loss {
-	standing := x.standingFailovers()
+	standing := x.realFailovers()
 	return slices.DeleteFunc(slices.Clone(x.Lost.All()), func(g Loss) bool { return g.failovers != 0 && g.failovers&standing == 0 })
 }
 
@@ -146,8 +146,8 @@ func (x *Losses) lostToFaults() []Loss {
 	return slices.DeleteFunc(slices.Clone(x.faulted.All()), func(g Loss) bool { return g.afterFailover && g.isIn(x.leftByFailovers()) })
 }
 
-// standingFailovers returns the bit set of the failovers that were no drills. The last bit stands for all later ones too.
-func (x *Losses) standingFailovers() (standing uint64) {
+// realFailovers returns the bit set of the failovers that were no drills. The last bit stands for all later ones too.
+func (x *Losses) realFailovers() (standing uint64) {
 	for i, f := range x.Failovers {
 		standing |= id.Bit64(!f.Undone) << min(i, 63)
 	}

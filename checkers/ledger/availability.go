@@ -51,7 +51,7 @@ func (s *Shadow) stillHas(x corruption) bool {
 
 // blocksFrom returns the offset from which the open transaction x blocks a read_committed consumer, or the log end offset. A replay of
 // the log does not find a transaction of which compaction has left nothing.
-func (s *Shadow) blocksFrom(x *txn) int64 {
+func (s *Shadow) blocksFrom(x *Transaction) int64 {
 	first := s.firstUncompacted(x)
 	if entry := s.At(first); first != x.First && (entry == nil || s.TransactionOf(entry.Batch) != x) {
 		return s.End
@@ -61,7 +61,7 @@ func (s *Shadow) blocksFrom(x *txn) int64 {
 
 // abortOver returns an aborted transaction with the producer ID of w that begins before w and ends after it, or nil. A reset marker that
 // leaves a transaction open allows that. Consumers know only the ID, so they drop w although its own transaction is committed.
-func (s *Shadow) abortOver(w *book.Write) *txn {
+func (s *Shadow) abortOver(w *book.Write) *Transaction {
 	for i := len(s.Ended) - 1; w.Batch.Transactional && i >= 0 && s.Ended[i].marker > w.Offset; i-- {
 		if x := &s.Ended[i]; x.How == aborted && x.producer == w.Batch.ProducerID && x.First <= w.Offset {
 			return x

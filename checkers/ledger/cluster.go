@@ -54,5 +54,5 @@ func (cp *ClusterPart) Cancelled() bool {
 // mirrorsPastPromotion reports whether an append is that of a deposed leader which goes on mirroring after the cluster was promoted.
 // The cluster has not copied such a batch.
 func (cp *ClusterPart) mirrorsPastPromotion(broker id.Node, origin event.Origin) bool {
-	return origin == event.FromMirror && cp.Stop.Active && !cp.Mirrored && cp.holder.node != broker
+	return origin == event.FromMirror && cp.Stop.Active && !cp.Mirrored && cp.newestLeader.node != broker
 }

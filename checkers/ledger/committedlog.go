@@ -19,38 +19,38 @@ import (
 // An unclean election, or the loss of unflushed writes on every electable replica, is outside the fault model. History records the batches
 // that such a fault has changed as damage. A checker states the class of each check, and package checks decides whether damage excuses it.
 type CommittedLog struct {
-	History committed.History
-	holder  holder
+	History      committed.History
+	newestLeader newestLeader
 
 	deleting     []deletion // never changed in place
 	highestStart int64      // the highest log start offset that a leader has had
 
 	// The latest fault outside the fault model. It excuses only the damage that History records.
-	ExcusedBelow int32 // it deposed the leaders of lower epochs
-	Excuse       string
-	ExcusedAt    uint64 // index of its event
-	dark         id.Set // replicas that may be elected cleanly, although they may have lost writes and have not caught up again
+	ExcusedBelow  int32 // it deposed the leaders of lower epochs
+	Excuse        string
+	ExcusedAt     uint64 // index of its event
+	mayLackWrites id.Set // replicas that may be elected cleanly, although they may have lost writes and have not caught up again
 
 	wasCorrupt bool // corrupt has been above 0
 	corrupt    int  // batches that were corrupted and not repaired, even if they are gone
 }
 
-// holder is the replica whose log is the cluster's: that of the newest leader, even after it has crashed. The committed history
+// newestLeader is the replica whose log is the cluster's: that of the newest leader, even after it has crashed. The committed history
 // changes only when this log changes or another replica takes over.
-type holder struct {
-	node      id.Node
-	epoch     int32
-	confirmed int64 // no batch that it holds below this offset has a fate
-	unclean   bool  // there was an unclean election since a leader last took over
-	dark      bool  // the whole ISR has lost power since then
+type newestLeader struct {
+	node       id.Node
+	epoch      int32
+	confirmed  int64 // no batch that it holds below this offset has a fate
+	unclean    bool  // there was an unclean election since a leader last took over
+	lostWrites bool  // the whole ISR has lost power since then
 
-	darkAtFailover bool // a failover from this cluster was done while dark was set, so the fault precedes it
+	lostBeforeFailover bool // a failover from this cluster was done while lostWrites was set, so the fault precedes it
 
 	removedStart int64 // the log start offset of its log, if a reassignment has removed that since it took over
 }
 
 func newCommittedLog() CommittedLog {
-	return CommittedLog{ExcusedBelow: -1, holder: holder{node: id.None, epoch: -1}}
+	return CommittedLog{ExcusedBelow: -1, newestLeader: newestLeader{node: id.None, epoch: -1}}
 }
 
 // afterTopicDeletion returns the log of a later topic with the same ID. It takes over the history of g.
@@ -64,7 +64,9 @@ func (g *CommittedLog) afterTopicDeletion() CommittedLog {
 
 // DamagePending reports whether no leader has taken over since the latest fault outside the fault model, so that History may not
 // list all of its damage yet.
-func (g *CommittedLog) DamagePending() bool { return g.holder.unclean || g.holder.dark }
+func (g *CommittedLog) DamagePending() bool {
+	return g.newestLeader.unclean || g.newestLeader.lostWrites
+}
 
 // WasCorrupt reports whether a batch of the partition has been corrupt on a disk of this cluster.
 func (g *CommittedLog) WasCorrupt() bool { return g.wasCorrupt }
@@ -82,58 +84,58 @@ func (g *CommittedLog) noteLogStart(s *Shadow) {
 
 // suspect records that some brokers may have lost writes. If no electable replica is intact, durability is no longer promised.
 func (g *CommittedLog) suspect(brokers id.Set, r *Registration, index uint64) {
-	g.dark = (g.dark | brokers) & (r.ISR | r.eligible | r.lastKnown)
-	if electable := r.Electable(); electable != 0 && electable&^g.dark == 0 {
-		g.ExcusedBelow, g.ExcusedAt, g.holder.dark = r.LeaderEpoch+1, index, true
+	g.mayLackWrites = (g.mayLackWrites | brokers) & (r.ISR | r.eligible | r.lastKnown)
+	if electable := r.Electable(); electable != 0 && electable&^g.mayLackWrites == 0 {
+		g.ExcusedBelow, g.ExcusedAt, g.newestLeader.lostWrites = r.LeaderEpoch+1, index, true
 		g.Excuse = "loss of power or disk on every in-sync or eligible replica"
 	}
 }
 
 // trust records that a broker lacks no write, or that what it lacks has been accounted for.
-func (g *CommittedLog) trust(broker id.Node) { g.dark = g.dark.Without(broker) }
+func (g *CommittedLog) trust(broker id.Node) { g.mayLackWrites = g.mayLackWrites.Without(broker) }
 
 func (g *CommittedLog) electedUncleanly(leader string, epoch int32, index uint64) {
 	g.ExcusedBelow = max(g.ExcusedBelow, epoch)
 	g.Excuse, g.ExcusedAt = "unclean election of "+leader, index
-	g.holder.unclean = true
+	g.newestLeader.unclean = true
 }
 
-// registered gives a new partition its first holder. An initial state can have a log and no leader.
+// registered gives a new partition its first leader. An initial state can have a log and no leader.
 func (g *CommittedLog) registered(r *Registration) {
 	switch {
-	case g.holder.node != id.None:
+	case g.newestLeader.node != id.None:
 	case r.Leader == id.None && r.Electable() != 0:
-		g.holder.node = id.Node(bits.TrailingZeros64(uint64(cmp.Or(r.ISR, r.Electable()))))
+		g.newestLeader.node = id.Node(bits.TrailingZeros64(uint64(cmp.Or(r.ISR, r.Electable()))))
 	default:
-		g.holder.node = r.Leader
+		g.newestLeader.node = r.Leader
 	}
 }
 
 func (g *CommittedLog) replaceHolder(broker id.Node, epoch int32) {
-	h := &g.holder
+	h := &g.newestLeader
 	h.node, h.epoch, h.confirmed, h.removedStart = broker, epoch, 0, 0
 }
 
 // leaderTookOver records that History has all damage, because a new leader's log was compared with it. A broker that leads on old metadata
 // and cannot be elected does not show what the electable replicas have lost.
 func (g *CommittedLog) leaderTookOver(leader id.Node, r *Registration) {
-	h, deposed := &g.holder, r.Leader != leader && !r.Electable().Has(leader)
-	h.unclean, h.dark, h.darkAtFailover = false, h.dark && deposed, h.darkAtFailover && deposed
+	h, deposed := &g.newestLeader, r.Leader != leader && !r.Electable().Has(leader)
+	h.unclean, h.lostWrites, h.lostBeforeFailover = false, h.lostWrites && deposed, h.lostBeforeFailover && deposed
 	g.trust(leader)
 }
 
-// confirm records that no batch of the holder below an offset has a fate.
-func (g *CommittedLog) confirm(offset int64) { g.holder.confirmed = offset }
+// confirm records that no batch of the newest leader below an offset has a fate.
+func (g *CommittedLog) confirm(offset int64) { g.newestLeader.confirmed = offset }
 
-// replicaRemoved keeps the log start offset of the holder's log, if a reassignment is about to remove that.
+// replicaRemoved keeps the log start offset of the newest leader's log, if a reassignment is about to remove that.
 func (g *CommittedLog) replicaRemoved(broker id.Node, s *Shadow) {
-	if g.holder.node == broker && !s.deleted {
-		g.holder.removedStart = max(g.holder.removedStart, s.Start)
+	if g.newestLeader.node == broker && !s.deleted {
+		g.newestLeader.removedStart = max(g.newestLeader.removedStart, s.Start)
 	}
 }
 
 // failedOver records a failover away from this cluster. What a broker has lost shows only once it has restarted.
-func (g *CommittedLog) failedOver() { g.holder.darkAtFailover = g.holder.dark }
+func (g *CommittedLog) failedOver() { g.newestLeader.lostBeforeFailover = g.newestLeader.lostWrites }
 
 func (g *CommittedLog) countCorruption(flip typed.Corrupted) {
 	if flip.Corrupt {
@@ -160,9 +162,9 @@ func (g *CommittedLog) deletionReturned(op uint32) (d deletion, found bool) {
 func (g *CommittedLog) unshare() { g.History = g.History.Clone() }
 
 func (g *CommittedLog) appendState(dst []byte) []byte {
-	h := &g.holder
-	dst = Words(dst, g.History.Digest(), uint64(h.epoch)<<11|uint64(h.node)<<3|flagBits(h.darkAtFailover, h.unclean, h.dark),
-		uint64(h.removedStart), uint64(g.highestStart), uint64(g.ExcusedBelow), uint64(g.dark), uint64(g.corrupt)<<1|id.Bit64(g.wasCorrupt),
+	h := &g.newestLeader
+	dst = Words(dst, g.History.Digest(), uint64(h.epoch)<<11|uint64(h.node)<<3|flagBits(h.lostBeforeFailover, h.unclean, h.lostWrites),
+		uint64(h.removedStart), uint64(g.highestStart), uint64(g.ExcusedBelow), uint64(g.mayLackWrites), uint64(g.corrupt)<<1|id.Bit64(g.wasCorrupt),
 		uint64(len(g.deleting)))
 	for _, d := range g.deleting {
 		dst = Words(dst, uint64(d.before), uint64(d.reached))

@@ -214,3 +214,11 @@ func AbortedIn(list []Entry, b *record.Batch) bool {
 	})
 	return i >= 0 && list[i].Batch.Control == record.Abort
 }
+
+// limitCleaned records that the cleaner has read no further than the log's end, after a truncation.
+func (s *Shadow) limitCleaned() {
+	s.Log = slices.Clone(s.Log)
+	for i := range s.Log {
+		s.Log[i].Cleaned = min(s.Log[i].Cleaned, s.End)
+	}
+}

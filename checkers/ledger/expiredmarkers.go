@@ -33,7 +33,7 @@ func (a *audit) unmarked(marker record.Control) []LostRecord {
 }
 
 // outcomeOf returns how t has ended for a consumer of its log.
-func (a *audit) outcomeOf(t *txn) ending {
+func (a *audit) outcomeOf(t *Transaction) Ending {
 	if t.How == dropped && a.Topology.ResetAbortsTransactions {
 		return aborted
 	}

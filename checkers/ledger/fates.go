@@ -38,7 +38,7 @@ func (t tracker) appended(s *Shadow, from int, origin event.Origin) {
 			x.Mirrored = t.e.Index
 		}
 		x.Emptied = x.Emptied || s.Log[i].Now == nil
-		if t.cp.holder.node == t.e.Node {
+		if t.cp.newestLeader.node == t.e.Node {
 			x.Held, x.Withdrawn = true, false
 			t.pt.Loss.TakenAgain(t.c, x.Batch)
 		}
@@ -47,7 +47,7 @@ func (t tracker) appended(s *Shadow, from int, origin event.Origin) {
 
 // raised commits the batches of s between offset from and its high watermark. A deposed leader can commit too.
 func (t tracker) raised(s *Shadow, from int64) {
-	h := t.cp.holder
+	h := t.cp.newestLeader
 	initial := h.node == t.e.Node && h.epoch < 0 // an initial state has no leader yet
 	if s.deleted || s.HighWatermark <= from || s.Role != Leading && !initial {
 		return
@@ -70,7 +70,7 @@ func (t tracker) raised(s *Shadow, from int64) {
 	}
 }
 
-// commit marks x as committed by the leader of the given epoch. The holder may already lack it.
+// commit marks x as committed by the leader of the given epoch. The newest leader may already lack it.
 func (t tracker) commit(x *committed.Batch, epoch int32) {
 	if x.Committed > 0 {
 		return
@@ -114,20 +114,20 @@ func (t tracker) acknowledged(b *record.Batch, era int32) {
 	}
 }
 
-// takeOver makes broker n the holder, and accounts for every difference between its log and the history.
+// takeOver makes broker n the newest leader, and accounts for every difference between its log and the history.
 func (t tracker) takeOver(n id.Node, epoch int32) {
-	h, s := t.cp.holder, t.Log(n, t.pt.ID)
+	h, s := t.cp.newestLeader, t.Log(n, t.pt.ID)
 	if s == nil || s.deleted {
 		s = NewShadow()
 	}
-	if old := t.Log(h.node, t.pt.ID); (h.unclean || h.dark) && old != nil {
+	if old := t.Log(h.node, t.pt.ID); (h.unclean || h.lostWrites) && old != nil {
 		t.reused(s, max(old.Start, min(old.lostStart, old.LostEnd), h.removedStart))
 	}
-	changed := h.node != n || h.dark
+	changed := h.node != n || h.lostWrites
 	t.cp.replaceHolder(n, epoch)
 	for i := range t.cp.History.Batches {
 		x := &t.cp.History.Batches[i]
-		y, faulted := s.At(x.Base), h.unclean || h.dark && x.Base < s.LostEnd
+		y, faulted := s.At(x.Base), h.unclean || h.lostWrites && x.Base < s.LostEnd
 		switch has := y != nil && committed.Same(y.Batch, x.Batch); {
 		case has && !x.Held:
 			if x.Held, x.Withdrawn = true, false; h.unclean {
@@ -145,12 +145,12 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 			t.damage(x.Batch, " removed ") // a deleted marker still shapes the producer state
 		}
 	}
-	if h.unclean || h.dark {
+	if h.unclean || h.lostWrites {
 		t.lostSuccessors(s)
 	}
 }
 
-// lostSuccessors extends the damage of this event to each record that the holder's log s has compacted away, if the event has removed a
+// lostSuccessors extends the damage of this event to each record that the newest leader's log s has compacted away, if the event has removed a
 // newer record of its key and s has no other. A record that only a follower lacks is not damaged, because the follower can copy it.
 func (t tracker) lostSuccessors(s *Shadow) {
 	for i := range s.Log {
@@ -170,17 +170,17 @@ func (t tracker) lostSuccessors(s *Shadow) {
 	}
 }
 
-// reused records that the holder's log s will use offsets again which another leader had deleted, up to start.
+// reused records that the newest leader's log s will use offsets again which another leader had deleted, up to start.
 func (t tracker) reused(s *Shadow, start int64) {
 	if start > s.End {
-		t.damage(&record.Batch{Base: s.End, Last: start - 1, LeaderEpoch: t.cp.holder.epoch}, " reused the deleted ")
+		t.damage(&record.Batch{Base: s.End, Last: start - 1, LeaderEpoch: t.cp.newestLeader.epoch}, " reused the deleted ")
 	}
 }
 
-// vanished accounts for a batch that the holder lacks, although the holder did not remove it as the leader. faulted says whether
+// vanished accounts for a batch that the newest leader lacks, although the newest leader did not remove it as the leader. faulted says whether
 // a fault outside the fault model is the reason.
 func (t tracker) vanished(x *committed.Batch, faulted bool) {
-	s := cmp.Or(t.Log(t.cp.holder.node, t.pt.ID), &Shadow{})
+	s := cmp.Or(t.Log(t.cp.newestLeader.node, t.pt.ID), &Shadow{})
 	deleted := x.Last < s.Start && t.Histories.WasBelowLogStart(t.pt, x.Batch)
 	if faulted && !deleted && x.Committed > 0 {
 		t.damage(x.Batch, " removed ")
@@ -211,7 +211,7 @@ func (t tracker) damage(b *record.Batch, verb string) {
 
 // truncated decides the fate of the batches that a leader has truncated. A follower's truncation counts if it is elected.
 func (t tracker) truncated(s *Shadow, gone []Entry, cause event.TruncateCause) {
-	if h := t.cp.holder; h.unclean && h.node == t.e.Node && (s.Role != Leading || s.LeaderEpoch < h.epoch) {
+	if h := t.cp.newestLeader; h.unclean && h.node == t.e.Node && (s.Role != Leading || s.LeaderEpoch < h.epoch) {
 		t.takeOver(h.node, h.epoch) // it has not heard of its election yet, so the election brings this truncation with it
 	}
 	if s.Role != Leading || s.deleted {
@@ -223,8 +223,8 @@ func (t tracker) truncated(s *Shadow, gone []Entry, cause event.TruncateCause) {
 			continue
 		}
 		x.Fate = cmp.Or(t.truncationFate(x, cause), x.Fate)
-		t.cp.confirm(min(t.cp.holder.confirmed, x.Base))
-		if t.cp.holder.node != t.e.Node {
+		t.cp.confirm(min(t.cp.newestLeader.confirmed, x.Base))
+		if t.cp.newestLeader.node != t.e.Node {
 			continue
 		}
 		x.Withdrawn = x.Produced && x.Committed == 0 && x.LeaderEpoch >= t.cp.ExcusedBelow
@@ -289,12 +289,12 @@ func (t tracker) truncationFate(x *committed.Batch, cause event.TruncateCause) c
 
 // expired records that the log start offset of s has passed some batches. The durability checker verifies that it was allowed to.
 func (t tracker) expired(s *Shadow, gone []Entry) {
-	if holder := t.Log(t.cp.holder.node, t.pt.ID); holder != nil && s.Role == Leading && s.LeaderEpoch < t.cp.ExcusedBelow {
+	if holder := t.Log(t.cp.newestLeader.node, t.pt.ID); holder != nil && s.Role == Leading && s.LeaderEpoch < t.cp.ExcusedBelow {
 		t.reused(holder, s.Start) // by a leader that the fault has deposed
 	}
 	for _, g := range gone {
 		if x := t.cp.History.Find(g.Batch); x != nil {
-			if x.Expired = true; t.cp.holder.node == t.e.Node && !s.deleted {
+			if x.Expired = true; t.cp.newestLeader.node == t.e.Node && !s.deleted {
 				x.Fate = committed.Deleted
 				x.Held = false
 			}

@@ -2,7 +2,6 @@ package ledger
 
 import (
 	"slices"
-	"sort"
 
 	"mirrorsim/checkers/internal/facts/book"
 	"mirrorsim/checkers/outage"
@@ -55,9 +54,10 @@ type Topology struct {
 type Ledger struct {
 	Topology  Topology
 	Clusters  int
-	Index     []slotOf    // sorted by word
-	last      slotOf      // the partition of the last event: events of one partition come in runs
 	Parts     []*Part     // by slot, in the order in which they were first seen
+	Sorted    []int32     // the slots, ordered by topic and partition index
+	words     []uint32    // the id of each partition in Sorted, packed for the search
+	last      slotOf      // the partition of the last event: events of one partition come in runs
 	Now       id.Duration // of the last event
 	Outages   outage.Set  // when each injected fault was in force
 	LastEvent uint64      // of the last event
@@ -213,16 +213,17 @@ func (l *Ledger) addPart(p id.Partition) *Part {
 	if l.last.word == w && l.last.Slot >= 0 {
 		return l.Parts[l.last.Slot]
 	}
-	i, found := l.find(w)
+	i, found := slices.BinarySearch(l.words, w)
 	if !found {
-		l.Index = slices.Insert(l.Index, i, slotOf{w, int32(len(l.Parts))})
+		l.words = slices.Insert(l.words, i, w)
+		l.Sorted = slices.Insert(l.Sorted, i, int32(len(l.Parts)))
 		pt := l.newPart(p)
 		l.Parts = append(l.Parts, pt)
 		for c, requested := range l.Topic(pt).DesiredBy {
 			l.Histories.trackFlows(pt, id.Cluster(c), requested)
 		}
 	}
-	l.last = l.Index[i]
+	l.last = slotOf{w, l.Sorted[i]}
 	return l.Parts[l.last.Slot]
 }
 
@@ -231,15 +232,10 @@ func (l *Ledger) Seek(p id.Partition) *Part {
 	if l.last.word == p.Word() && l.last.Slot >= 0 {
 		return l.Parts[l.last.Slot]
 	}
-	if i, found := l.find(p.Word()); found {
-		return l.Parts[l.Index[i].Slot]
+	if i, found := slices.BinarySearch(l.words, p.Word()); found {
+		return l.Parts[l.Sorted[i]]
 	}
 	return nil
-}
-
-func (l *Ledger) find(word uint32) (int, bool) {
-	i := sort.Search(len(l.Index), func(i int) bool { return l.Index[i].word >= word })
-	return i, i < len(l.Index) && l.Index[i].word == word
 }
 
 func (l *Ledger) newPart(p id.Partition) *Part {

@@ -24,6 +24,17 @@ type Logs struct {
 	Report     ReplicaReport // the latest
 }
 
+// share marks every log as shared with a clone. It writes nothing if they are marked, so that concurrent calls only read.
+func (ls *Logs) share(parts []*Part) {
+	for _, pt := range parts {
+		for _, s := range pt.Replicas {
+			if s != nil && !s.shared {
+				s.shared = true
+			}
+		}
+	}
+}
+
 // unshare completes a copy of ls.
 func (ls *Logs) unshare() {
 	r := &ls.Report
@@ -55,10 +66,10 @@ func (ls *Logs) addReplica(pt *Part, n id.Node) *Shadow {
 // is back with a shorter log, or has handed its replica over, an intact electable replica stands in for it.
 func (ls *Logs) OfCluster(pt *Part, c id.Cluster) *Shadow {
 	cp := pt.In[c]
-	if int(cp.holder.node) >= len(pt.Replicas) {
+	if int(cp.newestLeader.node) >= len(pt.Replicas) {
 		return nil
 	}
-	log := pt.Replicas[cp.holder.node]
+	log := pt.Replicas[cp.newestLeader.node]
 	if log != nil && (log.Role == Leading || log.LostEnd == 0 && !cp.handedOver(log)) {
 		return log
 	}
@@ -97,7 +108,7 @@ func (ls *Logs) LastStable(n id.Node, p id.Partition) int64 {
 func (ls *Logs) ISRSurvivesLossOf(n id.Node) bool {
 	for _, pt := range ls.ledger.Parts {
 		for _, cp := range pt.In {
-			if (cp.Electable() | cp.lastKnown).Has(n) && cp.ISR.Without(n)&^cp.dark&ls.ledger.Metadata.Up() == 0 {
+			if (cp.Electable() | cp.lastKnown).Has(n) && cp.ISR.Without(n)&^cp.mayLackWrites&ls.ledger.Metadata.Up() == 0 {
 				return false
 			}
 		}
@@ -108,7 +119,7 @@ func (ls *Logs) ISRSurvivesLossOf(n id.Node) bool {
 // DiskDamaged reports whether a power loss or a corrupt batch can explain that broker n has recovered a shorter log of pt.
 func (ls *Logs) DiskDamaged(pt *Part, n id.Node) bool {
 	cp := pt.In[ls.ledger.Cluster(n)]
-	return ls.ledger.Metadata.Nodes[n].lostPower || cp.dark.Has(n) || cp.corrupt > 0
+	return ls.ledger.Metadata.Nodes[n].lostPower || cp.mayLackWrites.Has(n) || cp.corrupt > 0
 }
 
 // OnSomeDisk reports whether some broker of cluster c still has b on its disk.

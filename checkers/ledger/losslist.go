@@ -136,3 +136,40 @@ func listed(list []Loss, c id.Cluster, b *record.Batch) bool {
 	}
 	return false
 }
+
+func (x *Losses) lists() []*LossList {
+	return []*LossList{&x.Lost, &x.CutByStop, &x.Discarded, &x.trimmed, &x.Recopied, &x.Followed, &x.Unexplained, &x.faulted, &x.owed,
+		&x.orphans, &x.returned, &x.deletedAgain, &x.returnedRead}
+}
+
+func (x *Losses) appendState(dst []byte) []byte {
+	dst = Words(x.timeline.AppendState(append(dst, byte(x.Authority))), uint64(x.moved), uint64(x.repointed))
+	for i := range x.Failovers {
+		f := &x.Failovers[i]
+		dst = Words(dst, uint64(f.Source)<<32|uint64(f.Destination)<<24|uint64(f.Mirror)<<8|id.Bit64(f.Undone), uint64(f.Run),
+			uint64(f.Common), uint64(f.Boundary), uint64(uint32(f.sourceEpoch))<<32|uint64(uint32(f.epoch)))
+		dst = Words(dst, uint64(f.SourceEnd), uint64(f.moment))
+	}
+	for _, y := range x.turned {
+		dst = Words(dst, uint64(y.failovers)<<24|uint64(y.source)<<16|uint64(y.destination)<<8|flagBits(y.active, y.committed), y.promotedBy,
+			uint64(y.first), uint64(y.marker), uint64(y.producer), uint64(y.epoch))
+	}
+	dst = Words(dst, uint64(len(x.Failovers)), uint64(len(x.turned)))
+	for _, list := range x.lists() {
+		all := list.All()
+		for _, g := range slices.Concat(all, list.Held) {
+			dst = Words(dst, uint64(g.Cluster)<<2|flagBits(g.trimmed, g.afterFailover), uint64(g.Batch.Base), uint64(g.Batch.CRC), g.failovers,
+				uint64(g.Batch.LeaderEpoch))
+		}
+		dst = Words(dst, uint64(len(all)), uint64(len(list.Held)))
+	}
+	return dst
+}
+
+// unshare completes a copy of x. Its lists are only appended to, so the copy shares them up to their present ends.
+func (x *Losses) unshare() {
+	x.Failovers, x.alignments, x.turned = slices.Clip(x.Failovers), slices.Clip(x.alignments), slices.Clip(x.turned)
+	for _, list := range x.lists() {
+		list.Clip()
+	}
+}

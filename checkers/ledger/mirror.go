@@ -135,7 +135,7 @@ func (ms *Mirrors) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 	case event.MirrorFetched:
 		fetch := typed.AsMirrorFetched(e)
 		cp.fetched(e.Node, fetch, &cp.Registration)
-		ms.foldConsent(pt, c, e.Node, fetch)
+		ms.foldMatchingFetch(pt, c, e.Node, fetch)
 		if fetch.Code == wire.OK {
 			l.Histories.trackFetch(pt, c, fetch.Mirror, e.Index)
 		}
@@ -307,5 +307,5 @@ func (ms *Mirrors) foldStopStep(pt *Part, c id.Cluster, leader id.Node, done typ
 // handedOver reports whether a reassignment has taken the newest leader's replica, whose log is given. Another reassignment may have
 // given that broker an empty one since.
 func (cp *ClusterPart) handedOver(log *Shadow) bool {
-	return !cp.Assigned.Has(cp.holder.node) || log.End == 0 && !cp.Electable().Has(cp.holder.node)
+	return !cp.Assigned.Has(cp.newestLeader.node) || log.End == 0 && !cp.Electable().Has(cp.newestLeader.node)
 }

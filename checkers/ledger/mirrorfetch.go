@@ -7,9 +7,9 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// foldConsent updates Aligned from a mirror fetch between the current leaders. A success without divergence sets it. A divergence or
+// foldMatchingFetch updates Aligned from a mirror fetch between the current leaders. A success without divergence sets it. A divergence or
 // OFFSET_OUT_OF_RANGE clears it again until MIRRORING is committed: nothing is appended before that, and the source may have changed.
-func (ms *Mirrors) foldConsent(pt *Part, c id.Cluster, fetcher id.Node, fetch typed.MirrorFetched) {
+func (ms *Mirrors) foldMatchingFetch(pt *Part, c id.Cluster, fetcher id.Node, fetch typed.MirrorFetched) {
 	if !ms.betweenLeaders(pt, c, fetcher, fetch) {
 		return
 	}

@@ -172,3 +172,8 @@ func (m *MirrorState) appendState(dst []byte) []byte {
 	}
 	return m.Failure.appendState(dst)
 }
+
+// Append appends the position to a state fingerprint.
+func (p MirrorPosition) Append(dst []byte) []byte {
+	return Words(dst, uint64(uint32(p.Epoch))<<32|uint64(uint32(p.Run)), uint64(p.Offset), uint64(p.Mirror)<<1|id.Bit64(p.Known))
+}

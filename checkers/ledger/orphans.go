@@ -18,10 +18,7 @@ func (rs *Records) recordOrphans(pt *Part, c id.Cluster, s *Shadow, gone []Entry
 		return
 	}
 	if !pt.In[c].Mirrored { // ordinary replication: the records that take these offsets next have outdated nothing
-		s.Log = slices.Clone(s.Log)
-		for i := range s.Log {
-			s.Log[i].Cleaned = min(s.Log[i].Cleaned, s.End)
-		}
+		s.limitCleaned()
 		return
 	}
 	source := rs.ledger.Mirrors.RunningFrom(pt.In[c], c)

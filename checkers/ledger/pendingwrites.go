@@ -125,7 +125,7 @@ func (w *Writes) decide(s *Shadow, by *Coordinated) {
 		return
 	}
 	w.decided = slices.DeleteFunc(slices.Clone(w.decided), func(d decision) bool {
-		return !slices.ContainsFunc(s.Open, func(x txn) bool { return d == decision{x.producer, x.epoch} })
+		return !slices.ContainsFunc(s.Open, func(x Transaction) bool { return d == decision{x.producer, x.epoch} })
 	})
 	for i := range s.Open {
 		if x := &s.Open[i]; x.producer == by.Producer && (by.Epoch-1 == x.epoch || by.Epoch == x.epoch) {

@@ -15,9 +15,9 @@ func (l *Ledger) cp(c id.Cluster, p id.Partition) *ClusterPart {
 
 // Partitions are the partitions that the history has named, ordered by topic and index; those of internal topics too.
 func (l *Ledger) Partitions() []id.Partition {
-	all := make([]id.Partition, len(l.Index))
-	for i, x := range l.Index {
-		all[i] = l.Parts[x.Slot].ID
+	all := make([]id.Partition, len(l.Sorted))
+	for i, slot := range l.Sorted {
+		all[i] = l.Parts[slot].ID
 	}
 	return all
 }

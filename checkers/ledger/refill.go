@@ -76,7 +76,7 @@ func (ls *Logs) refoldTransactions(s *Shadow, from int, e *event.Event) {
 
 // holdsOpenBatch reports whether the log still has a batch, below a marker, of the transaction that its producer has open.
 func (s *Shadow) holdsOpenBatch(marker *record.Batch) bool {
-	return slices.ContainsFunc(s.Open, func(open txn) bool {
+	return slices.ContainsFunc(s.Open, func(open Transaction) bool {
 		return open.producer == marker.ProducerID && slices.ContainsFunc(s.Log, func(x Entry) bool {
 			return x.Now != nil && x.Now.ProducerID == open.producer && open.First <= x.Now.Last && x.Now.Base < marker.Base
 		})
@@ -89,7 +89,7 @@ func (t tracker) restored(s *Shadow, i int) {
 		return
 	}
 	x := t.cp.History.Add(s.Log[i].Batch, s.Log[i].Batch.Base)
-	x.Replicas, x.Held, x.Mirrored = x.Replicas.With(t.e.Node), t.cp.holder.node == t.e.Node, t.e.Index
+	x.Replicas, x.Held, x.Mirrored = x.Replicas.With(t.e.Node), t.cp.newestLeader.node == t.e.Node, t.e.Index
 	x.Emptied = true // the other replicas may still have the gap
 	if x.Last < s.HighWatermark {
 		x.Committed = t.e.Index

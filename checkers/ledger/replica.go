@@ -123,7 +123,7 @@ func (ls *Logs) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 	t.cp.lowerFloors(s.End)
 	t.cp.adopt(s)
 	s.deleted = s.deleted || t.cp.born > 0 && leader.LeaderEpoch > t.cp.LeaderEpoch
-	if !s.deleted && leader.LeaderEpoch >= t.cp.holder.epoch {
+	if !s.deleted && leader.LeaderEpoch >= t.cp.newestLeader.epoch {
 		t.takeOver(e.Node, leader.LeaderEpoch)
 		t.raised(s, 0)
 		t.cp.noteLogStart(s)
@@ -241,7 +241,7 @@ func (ls *Logs) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 			pt.Loss.align(alignment)
 		}
 	}
-	if cp.holder.node == e.Node {
+	if cp.newestLeader.node == e.Node {
 		l.Production.recordDeparture(pt, c, s.End)
 	}
 }

@@ -135,8 +135,8 @@ type GroupReport struct {
 // was completed, or the cluster in charge was aligned to another one without any, or records are lost, or a transaction hangs.
 func (l *Ledger) LossReports() []LossReport {
 	var all []LossReport
-	for _, x := range l.Index {
-		pt := l.Parts[x.Slot]
+	for _, slot := range l.Sorted {
+		pt := l.Parts[slot]
 		if l.Topic(pt).Internal {
 			continue
 		}

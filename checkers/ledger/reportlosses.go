@@ -277,7 +277,7 @@ func (pt *Part) list(c id.Cluster, b *committed.Batch) {
 		return
 	}
 	g := Loss{Cluster: c, Batch: b.Batch}
-	g.afterFailover = b.Fate == committed.Faulted && !pt.In[c].holder.darkAtFailover && g.isIn(x.leftByFailovers())
+	g.afterFailover = b.Fate == committed.Faulted && !pt.In[c].newestLeader.lostBeforeFailover && g.isIn(x.leftByFailovers())
 	if list.add(g); b.Fate == committed.Recopied && x.answersFor(c) {
 		x.owed.Add(c, b.Batch)
 	}

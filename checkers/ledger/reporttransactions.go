@@ -58,7 +58,7 @@ type turned struct {
 func (x *Losses) inDrill(y *turned) bool {
 	later := x.Failovers[min(y.failovers, len(x.Failovers)):]
 	i := slices.IndexFunc(later, func(f Failover) bool { return f.Destination == y.destination })
-	return i >= 0 && later[i].Undone && y.promotedBy&x.standingFailovers() == 0
+	return i >= 0 && later[i].Undone && y.promotedBy&x.realFailovers() == 0
 }
 
 // inheritAborts notes which aborts of earlier stops the log s of the latest failover has. s may be nil.
@@ -73,12 +73,12 @@ func (x *Losses) inheritAborts(s *Shadow) {
 
 // endsAt reports whether the log has the transaction of y as aborted, by a marker at the offset of the stop's.
 func (s *Shadow) endsAt(y *turned) bool {
-	return slices.ContainsFunc(s.Ended, func(x txn) bool { return y.is(&x) && x.marker == y.marker && x.How != committedTxn })
+	return slices.ContainsFunc(s.Ended, func(x Transaction) bool { return y.is(&x) && x.marker == y.marker && x.How != committedTxn })
 }
 
 // is tells whether x, of some log, is the transaction that y tells of. A log may have lost its first batches, but no two
 // transactions of one producer overlap.
-func (y *turned) is(x *txn) bool {
+func (y *turned) is(x *Transaction) bool {
 	return x.First == y.first || x.producer == y.producer && x.epoch == y.epoch && x.First < y.marker &&
 		(x.marker < 0 || x.marker > y.first)
 }
@@ -173,7 +173,7 @@ func (rs *Records) foldTransactionReturned(e *event.Event) {
 
 // abortedByStop notes the transaction that a stop on cluster c has ended with the ABORT marker at that offset of log s.
 func (rs *Records) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shadow, marker int64) {
-	i := slices.IndexFunc(s.Ended, func(x txn) bool { return x.marker == marker })
+	i := slices.IndexFunc(s.Ended, func(x Transaction) bool { return x.marker == marker })
 	if i < 0 {
 		return
 	}
@@ -251,7 +251,7 @@ func (x *Losses) committedAtSource(c id.Cluster, s *Shadow) {
 }
 
 // outcome is how the transaction of y stands in the log; open if the log knows nothing of it.
-func (s *Shadow) outcome(y *turned) ending {
+func (s *Shadow) outcome(y *turned) Ending {
 	for i := len(s.Ended) - 1; i >= 0 && s.Ended[i].marker > y.first; i-- {
 		if y.is(&s.Ended[i]) {
 			return s.Ended[i].How
@@ -300,7 +300,7 @@ func (a *audit) turnedTransactions() []TurnedTransaction {
 
 // explainsOutcome reports whether the loss report says why transaction x, which a client heard to be committed, is not so in the log of
 // cluster c: a failover aborted it, or it hangs there. One whose COMMIT marker the coordinator has yet to write is not lost.
-func (rs *Records) explainsOutcome(pt *Part, c id.Cluster, x *txn) bool {
+func (rs *Records) explainsOutcome(pt *Part, c id.Cluster, x *Transaction) bool {
 	if x.How == open {
 		return rs.IsHanging(c, x) || slices.ContainsFunc(rs.Transactions, func(y Coordinated) bool {
 			return y.commits(&turned{source: c, producer: x.producer, epoch: x.epoch})
@@ -310,7 +310,7 @@ func (rs *Records) explainsOutcome(pt *Part, c id.Cluster, x *txn) bool {
 }
 
 // IsHanging tells whether no coordinator of cluster c is going to end the open transaction x.
-func (rs *Records) IsHanging(c id.Cluster, x *txn) bool {
+func (rs *Records) IsHanging(c id.Cluster, x *Transaction) bool {
 	return !slices.ContainsFunc(rs.Transactions, func(y Coordinated) bool {
 		prepared := y.state == record.PrepareCommit || y.state == record.PrepareAbort // which may have raised the epoch
 		return y.Cluster == c && y.Producer == x.producer && (prepared && y.Epoch >= x.epoch ||
@@ -319,7 +319,7 @@ func (rs *Records) IsHanging(c id.Cluster, x *txn) bool {
 }
 
 // AwaitsCoordinator reports whether a client of cluster c began the open transaction x, and its coordinator has yet to end it.
-func (rs *Records) AwaitsCoordinator(pt *Part, c id.Cluster, x *txn) bool {
+func (rs *Records) AwaitsCoordinator(pt *Part, c id.Cluster, x *Transaction) bool {
 	first := pt.In[c].History.At(x.First) // empty once every log has deleted the batch
 	local := len(first) == 0 || slices.ContainsFunc(first, func(b committed.Batch) bool { return b.Produced && b.ProducerID == x.producer })
 	return local && !x.below && !rs.IsHanging(c, x)

@@ -48,16 +48,16 @@ type Shadow struct {
 	Writable    bool         // it takes client writes of a mirrored topic
 	Known       record.State // the mirror state that this broker has read or written last, if knows
 	Knows       bool
-	Reset       int64  // the offset of the newest MIRROR_PID_RESET in the log; -1 if there is none
-	Open        []txn  // by first offset
-	Ended       []txn  // by marker; appended to or cut, never changed in place
-	LostEnd     int64  // the log end before a power loss took the tail; 0 once the log is as long again, back in the ISR, or the leader's
-	lostStart   int64  // the log start offset before the disk was lost; valid while LostEnd is set
-	Version     uint64 // counts the changes of the log
-	Cuts        uint64 // counts the truncations and restarts
-	deleted     bool   // the topic is deleted, and this broker has not heard of it
-	Corrupt     bool   // a batch is corrupt on this replica's disk
-	Compacted   bool   // compaction has removed something of the partition, here or in another log
+	Reset       int64         // the offset of the newest MIRROR_PID_RESET in the log; -1 if there is none
+	Open        []Transaction // by first offset
+	Ended       []Transaction // by marker; appended to or cut, never changed in place
+	LostEnd     int64         // the log end before a power loss took the tail; 0 once the log is as long again, back in the ISR, or the leader's
+	lostStart   int64         // the log start offset before the disk was lost; valid while LostEnd is set
+	Version     uint64        // counts the changes of the log
+	Cuts        uint64        // counts the truncations and restarts
+	deleted     bool          // the topic is deleted, and this broker has not heard of it
+	Corrupt     bool          // a batch is corrupt on this replica's disk
+	Compacted   bool          // compaction has removed something of the partition, here or in another log
 
 	TruncatedAt id.Duration // when it last truncated as a leader; 0 once it has appended again
 
@@ -302,7 +302,7 @@ func (s *Shadow) recover(start, end int64) []Entry {
 func (s *Shadow) moveStart(start int64) []Entry {
 	for i := range s.Open {
 		x := &s.Open[i]
-		x.thinned = s.firstUncompacted(x) > x.First && s.firstUncompacted(x) >= start
+		x.firstCompacted = s.firstUncompacted(x) > x.First && s.firstUncompacted(x) >= start
 	}
 	s.Start = start
 	n, log := 0, s.Log

@@ -10,41 +10,41 @@ import (
 	"mirrorsim/model/record"
 )
 
-// ending is how a transaction ended in one log.
-type ending uint8
+// Ending is how a transaction ended in one log.
+type Ending uint8
 
 // The endings. A transaction that a reset has dropped (D21) was neither committed nor aborted by anybody.
 const (
-	open ending = iota
+	open Ending = iota
 	committedTxn
 	aborted
 	dropped
 )
 
 // String is the word for people.
-func (x ending) String() string {
+func (x Ending) String() string {
 	return [...]string{"open", "committed", "aborted", "dropped by a reset"}[x]
 }
 
-// txn is one transaction as the batches of a log tell it. A batch of a producer whose id the protocol has mapped (D9)
+// Transaction is one transaction as the batches of a log tell it. A batch of a producer whose id the protocol has mapped (D9)
 // counts like any other: whether its records were committed does not depend on what the id is.
-type txn struct {
-	producer int64
-	epoch    int32       // of its newest batch
-	First    int64       // the offset of its first batch
-	at       id.Duration // when that was appended here
-	Index    uint64      // and the event
-	below    bool        // a reset stands above first, so that a new batch of that id is of another transaction
-	thinned  bool        // its first batch was compacted away before the log start offset passed it
-	marker   int64       // the offset of the batch that ended it; -1 while it is open
-	How      ending
+type Transaction struct {
+	producer       int64
+	epoch          int32       // of its newest batch
+	First          int64       // the offset of its first batch
+	at             id.Duration // when that was appended here
+	Index          uint64      // and the event
+	below          bool        // a reset stands above first, so that a new batch of that id is of another transaction
+	firstCompacted bool        // its first batch was compacted away before the log start offset passed it
+	marker         int64       // the offset of the batch that ended it; -1 while it is open
+	How            Ending
 }
 
 // Producer returns the producer id.
-func (x txn) Producer() int64 { return x.producer }
+func (x Transaction) Producer() int64 { return x.producer }
 
 // Epoch returns the producer epoch.
-func (x txn) Epoch() int32 { return x.epoch }
+func (x Transaction) Epoch() int32 { return x.epoch }
 
 // foldTransaction follows the transactions of the log behind its newest batch b.
 func (s *Shadow) foldTransaction(b *record.Batch, index uint64, at id.Duration, resetCloses bool) {
@@ -63,7 +63,7 @@ func (s *Shadow) foldTransaction(b *record.Batch, index uint64, at id.Duration, 
 				return
 			}
 		}
-		s.Open = append(s.Open, txn{producer: b.ProducerID, epoch: int32(b.ProducerEpoch), First: b.Base, at: at, Index: index,
+		s.Open = append(s.Open, Transaction{producer: b.ProducerID, epoch: int32(b.ProducerEpoch), First: b.Base, at: at, Index: index,
 			marker: -1})
 	default:
 		how := aborted
@@ -93,7 +93,7 @@ func (s *Shadow) endedBy(b *record.Batch) int {
 	return best
 }
 
-func (s *Shadow) endTransaction(i int, marker int64, how ending) {
+func (s *Shadow) endTransaction(i int, marker int64, how Ending) {
 	x := s.Open[i]
 	s.Open = slices.Delete(s.Open, i, i+1)
 	x.marker, x.How = marker, how
@@ -102,7 +102,7 @@ func (s *Shadow) endTransaction(i int, marker int64, how ending) {
 
 // forgetTransaction ends a transaction that a restart has dropped. The replica finds it again if its last batch so far is truncated.
 func (s *Shadow) forgetTransaction(lost typed.TransactionForgotten) {
-	if i := slices.IndexFunc(s.Open, func(x txn) bool { return x.producer == lost.ProducerID && x.below }); i >= 0 {
+	if i := slices.IndexFunc(s.Open, func(x Transaction) bool { return x.producer == lost.ProducerID && x.below }); i >= 0 {
 		s.endTransaction(i, s.End-1, dropped)
 	}
 }
@@ -119,14 +119,14 @@ func (s *Shadow) cutTransactions(end int64) {
 			continue
 		}
 		x.marker, x.How = -1, open
-		i := slices.IndexFunc(s.Open, func(y txn) bool { return y.First > x.First })
+		i := slices.IndexFunc(s.Open, func(y Transaction) bool { return y.First > x.First })
 		if i < 0 {
 			i = len(s.Open)
 		}
 		s.Open = slices.Insert(s.Open, i, x)
 	}
 	s.Ended = s.Ended[:n:n]
-	s.Open = slices.DeleteFunc(s.Open, func(x txn) bool { return x.First >= end })
+	s.Open = slices.DeleteFunc(s.Open, func(x Transaction) bool { return x.First >= end })
 	for i := range s.Open {
 		s.Open[i].below = s.Open[i].First < s.Reset
 		s.restoreEpoch(&s.Open[i], end)
@@ -135,7 +135,7 @@ func (s *Shadow) cutTransactions(end int64) {
 
 // restoreEpoch gives the open transaction x the producer epoch of its newest batch below offset end, if the log has one. After an unclean
 // election has removed a marker, one transaction can have batches of several epochs.
-func (s *Shadow) restoreEpoch(x *txn, end int64) {
+func (s *Shadow) restoreEpoch(x *Transaction, end int64) {
 	for _, entry := range s.Log[s.Position(x.First):] {
 		b := entry.Batch
 		if b.Base >= end || b.Control == record.MirrorPidReset {
@@ -169,25 +169,25 @@ func (s *Shadow) reloadTransactions(reported []ProducerEntry, e *event.Event) {
 		if p.Transaction < 0 || p.Transaction >= s.Start {
 			continue
 		}
-		if i := slices.IndexFunc(s.Open, func(x txn) bool { return x.producer == p.Producer && !x.below }); i >= 0 {
-			s.Open[i].First, s.Open[i].thinned = p.Transaction, false
+		if i := slices.IndexFunc(s.Open, func(x Transaction) bool { return x.producer == p.Producer && !x.below }); i >= 0 {
+			s.Open[i].First, s.Open[i].firstCompacted = p.Transaction, false
 		} else {
-			s.Open = append(s.Open, txn{producer: p.Producer, epoch: p.Epoch, First: p.Transaction, at: e.At, Index: e.Index, marker: -1})
+			s.Open = append(s.Open, Transaction{producer: p.Producer, epoch: p.Epoch, First: p.Transaction, at: e.At, Index: e.Index, marker: -1})
 		}
 	}
-	s.Open = slices.DeleteFunc(s.Open, func(x txn) bool { return x.First < 0 })
-	slices.SortStableFunc(s.Open, func(a, b txn) int { return cmp.Compare(a.First, b.First) })
+	s.Open = slices.DeleteFunc(s.Open, func(x Transaction) bool { return x.First < 0 })
+	slices.SortStableFunc(s.Open, func(a, b Transaction) int { return cmp.Compare(a.First, b.First) })
 }
 
 // reloadOrphans adds the open transactions from below a reset marker that a replica has found again in its first segment. They hold the
 // last stable offset at the log start, although no batch of the log belongs to them.
 func (s *Shadow) reloadOrphans(reported []ProducerEntry, e *event.Event) {
 	for _, p := range reported {
-		i := slices.IndexFunc(s.Open, func(x txn) bool { return x.producer == p.Producer && x.epoch == p.Epoch && x.below })
+		i := slices.IndexFunc(s.Open, func(x Transaction) bool { return x.producer == p.Producer && x.epoch == p.Epoch && x.below })
 		if i < 0 {
-			i, s.Open = len(s.Open), append(s.Open, txn{producer: p.Producer, epoch: p.Epoch, at: e.At, Index: e.Index, below: true, marker: -1})
+			i, s.Open = len(s.Open), append(s.Open, Transaction{producer: p.Producer, epoch: p.Epoch, at: e.At, Index: e.Index, below: true, marker: -1})
 		}
-		s.Open[i].First, s.Open[i].thinned = p.Transaction, false
+		s.Open[i].First, s.Open[i].firstCompacted = p.Transaction, false
 	}
 }
 
@@ -203,9 +203,9 @@ func (s *Shadow) firstBatchOf(producer int64) int64 {
 
 // TransactionOf is the transaction that a transactional data batch of the log is part of; nil if it is not known. Where a reset
 // has left one open below it there are two of one producer id: the batch is of the one that began last before it.
-func (s *Shadow) TransactionOf(b *record.Batch) *txn {
-	var found *txn
-	i, _ := slices.BinarySearchFunc(s.Ended, b.Base, func(x txn, o int64) int { return int(min(max(x.marker-o, -1), 1)) })
+func (s *Shadow) TransactionOf(b *record.Batch) *Transaction {
+	var found *Transaction
+	i, _ := slices.BinarySearchFunc(s.Ended, b.Base, func(x Transaction, o int64) int { return int(min(max(x.marker-o, -1), 1)) })
 	for ; i < len(s.Ended); i++ {
 		if x := &s.Ended[i]; x.producer == b.ProducerID && x.First <= b.Base && (found == nil || x.First > found.First) {
 			found = x
@@ -249,12 +249,12 @@ func (s *Shadow) LastStable() int64 {
 
 // InOpenTransaction reports whether the transactional batch b belongs to a transaction that has no marker yet.
 func (s *Shadow) InOpenTransaction(b *record.Batch) bool {
-	return slices.ContainsFunc(s.Open, func(x txn) bool { return x.producer == b.ProducerID && x.First <= b.Base })
+	return slices.ContainsFunc(s.Open, func(x Transaction) bool { return x.producer == b.ProducerID && x.First <= b.Base })
 }
 
 // firstUncompacted returns the offset at which a replay of the log finds x. A truncation can reopen a compacted transaction.
-func (s *Shadow) firstUncompacted(x *txn) int64 {
-	if x.First < s.Start && !x.thinned || !s.Compacted {
+func (s *Shadow) firstUncompacted(x *Transaction) int64 {
+	if x.First < s.Start && !x.firstCompacted || !s.Compacted {
 		return x.First
 	}
 	for _, y := range s.Log[s.Position(x.First):] {
@@ -266,7 +266,7 @@ func (s *Shadow) firstUncompacted(x *txn) int64 {
 }
 
 // String is a transaction in words.
-func (x *txn) String() string {
+func (x *Transaction) String() string {
 	return "the transaction of producer " + Num(x.producer) + " (epoch " + Num(int64(x.epoch)) + ", first offset " + Num(x.First) + ")"
 }
 
@@ -279,8 +279,8 @@ func (s *Shadow) Pinned(stable int64) string {
 }
 
 // Pinning returns that transaction, or nil if there is none.
-func (s *Shadow) Pinning(stable int64) *txn {
-	for _, list := range [][]txn{s.Open, s.Ended} {
+func (s *Shadow) Pinning(stable int64) *Transaction {
+	for _, list := range [][]Transaction{s.Open, s.Ended} {
 		for i := range list {
 			if list[i].First == stable {
 				return &list[i]
@@ -293,4 +293,9 @@ func (s *Shadow) Pinning(stable int64) *txn {
 		}
 	}
 	return nil
+}
+
+func (x *Transaction) appendState(dst []byte) []byte {
+	return Words(dst, uint64(x.producer), uint64(x.First), uint64(x.marker),
+		uint64(uint32(x.epoch))<<16|uint64(x.How)<<8|flagBits(x.below, x.firstCompacted))
 }

@@ -37,8 +37,8 @@ func TestTransactionsAreThoseOfTheLog(t *testing.T) {
 			again.Append(b, 0, 0, &rules)
 		}
 		again.HighWatermark = s.HighWatermark
-		if d := cmp.Diff(again.Open, s.Open, cmp.AllowUnexported(txn{}), cmpopts.EquateEmpty()) +
-			cmp.Diff(again.Ended, s.Ended, cmp.AllowUnexported(txn{}), cmpopts.EquateEmpty()); d != "" {
+		if d := cmp.Diff(again.Open, s.Open, cmp.AllowUnexported(Transaction{}), cmpopts.EquateEmpty()) +
+			cmp.Diff(again.Ended, s.Ended, cmp.AllowUnexported(Transaction{}), cmpopts.EquateEmpty()); d != "" {
 			t.Fatalf("-of the batches +followed\n%s", d)
 		}
 		for _, b := range s.Batches() {

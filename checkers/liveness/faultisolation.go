@@ -55,8 +55,8 @@ func (v Judge) missingGroupCoordinator(c id.Cluster) string {
 
 // afflictedBeside returns another partition on the cluster of p that cannot go on, and its affliction. It returns nil if there is none.
 func (v Judge) afflictedBeside(p placed) (*ledger.Part, string) {
-	for _, x := range v.ledger.Index {
-		other := v.ledger.Parts[x.Slot]
+	for _, slot := range v.ledger.Sorted {
+		other := v.ledger.Parts[slot]
 		if other == p.pt || !other.In[p.cluster].Registered {
 			continue
 		}

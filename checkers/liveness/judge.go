@@ -136,8 +136,8 @@ func (v Judge) Tasks(yield func(Task)) {
 		surviving |= id.Bit64(!v.lost(c)) << c
 		blocked |= id.Bit64(other != nil) << c
 	}
-	for _, x := range l.Index {
-		pt := l.Parts[x.Slot]
+	for _, slot := range l.Sorted {
+		pt := l.Parts[slot]
 		for c := range id.Cluster(l.Clusters) {
 			if pt.In[c].Registered && surviving&(1<<c) != 0 {
 				v.tasksOf(placed{pt, c}, blocked&(1<<c) != 0, yield)

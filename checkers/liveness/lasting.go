@@ -258,8 +258,8 @@ func (v Judge) neededToMirror(p placed) []placed {
 
 // internal returns the partitions of an internal topic of cluster c.
 func (v Judge) internal(c id.Cluster, is func(*ledger.Topic) bool) (list []placed) {
-	for _, x := range v.ledger.Index {
-		if pt := v.ledger.Parts[x.Slot]; pt.In[c].Registered && is(v.ledger.Topic(pt)) {
+	for _, slot := range v.ledger.Sorted {
+		if pt := v.ledger.Parts[slot]; pt.In[c].Registered && is(v.ledger.Topic(pt)) {
 			list = append(list, placed{pt, c})
 		}
 	}

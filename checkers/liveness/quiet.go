@@ -41,12 +41,12 @@ type unsettledPart struct {
 	why      string
 }
 
-// firstUnsettled searches Index from position start and wraps around, so it covers every partition wherever it starts.
+// firstUnsettled searches Ledger.Sorted from position start and wraps around, so it covers every partition wherever it starts.
 func firstUnsettled(l *ledger.Ledger, start uint) (x unsettledPart, found bool) {
-	count := uint(len(l.Index))
+	count := uint(len(l.Sorted))
 	for step := range count {
 		position := (start%count + step) % count
-		pt := l.Parts[l.Index[position].Slot]
+		pt := l.Parts[l.Sorted[position]]
 		if c, why := unsettledCluster(l, pt); why != "" {
 			return unsettledPart{position, pt, c, why}, true
 		}

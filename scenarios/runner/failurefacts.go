@@ -94,7 +94,7 @@ func (j *judge) firstUnsettled() []format.TP {
 	if _, same := liveness.QuietFrom(l, noPartition); quiet || same == noPartition { // a request is in flight
 		return nil
 	}
-	pt := l.Parts[l.Index[position].Slot]
+	pt := l.Parts[l.Sorted[position]]
 	var settled []format.TP
 	for c := range id.Cluster(l.Clusters) {
 		if !pt.In[c].Registered {

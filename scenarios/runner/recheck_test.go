@@ -45,7 +45,7 @@ func checkQuiet(t *testing.T, r *Execution, seed uint64) bool {
 	if got := r.judge.view().isQuiet(); got != want {
 		t.Fatalf("seed %d at %v: isQuiet() = %v, but Quiet() = %v, %q", seed, r.World.Now(), got, want, why)
 	}
-	count := uint(len(l.Index))
+	count := uint(len(l.Sorted))
 	for _, hint := range []uint{0, 1, count / 2, count - 1, count, math.MaxUint} {
 		if got, _ := liveness.QuietFrom(l, hint); got != want {
 			t.Fatalf("seed %d at %v: QuietFrom(%d) = %v, but Quiet() = %v, %q", seed, r.World.Now(), hint, got, want, why)

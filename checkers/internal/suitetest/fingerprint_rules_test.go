@@ -54,13 +54,13 @@ var fieldRules = []rule{
 	{omitted, "a virtual time: worlds that differ only in times are merged by design", `
 		Ledger.Now Metadata.LastChange Servers.changed spread.known spread.clearFrom spread.slowness
 		Topic.DesiredAt PartitionCount.Since PartitionCount.Asked TopicConfig.Since TopicConfig.Asked
-		ACLBinding.Since ACLBinding.Asked MirrorSyncs.Recent retry.Since retry.undisturbed sides.since sides.total txn.at
+		ACLBinding.Since ACLBinding.Asked MirrorSyncs.Recent retry.Since retry.undisturbed sides.since sides.total Transaction.at
 		Writes.Timeouts Entry.AppendedAt Shadow.TruncatedAt Write.Timestamp Event.At proposal.at Origin.At
 		Outage.Since Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at
 		rejection.since awaitedOffset.since mirrorRun.at mirrorRun.known staleWrite.at departureFromFailed.At`},
 	{omitted, "an event index: worlds that differ only in indexes are merged by design", `
 		Ledger.LastEvent Outage.Began GroupReads.began noOpenTransaction.began
-		Topic.DesiredBy PartitionCount.Index TopicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
+		Topic.DesiredBy PartitionCount.Index TopicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended Transaction.Index
 		CommittedLog.ExcusedAt MirrorRun.Began MirrorRun.eraIndex MirrorRun.EndedBy stop.stepped Removal.earlier.Index
 		Failover.began Write.Appended owedRecord.Committed drop.Index row.detected Event.Index Origin.Event
 		cleanSwitch.index failedWrite.index clamp.index groupCommit.index entryHistory.forgotten entryHistory.highestAt removal.by
@@ -78,7 +78,7 @@ var fieldRules = []rule{
 		Ledger.Change Logs.Report Node.States client.polled Reporter.unlocated row.last
 		factReader.appended factReader.accepted factReader.committed factReader.responded`},
 	{omitted, "it only saves work or memory", `
-		Ledger.last Topic.shared Shadow.shared factReader.shared holder.confirmed receipts.widest member.checked member.checkedTo`},
+		Ledger.last Topic.shared Shadow.shared factReader.shared newestLeader.confirmed receipts.widest member.checked member.checkedTo`},
 	{omitted, "a number in the order of first sight, which only has to be unique or the newest", `
 		Part.Slot Mirrors.entries Production.moment`},
 	{omitted, "it only pairs a response with its request", `

@@ -42,9 +42,9 @@ func (convergenceChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Re
 
 // Finish judges how the run ends.
 func (convergenceChecker) Finish(l *ledger.Ledger, r *checks.Reporter) {
-	for _, x := range l.Index {
-		for cl := range l.Parts[x.Slot].In {
-			checkConverged(l, l.Parts[x.Slot], id.Cluster(cl), r)
+	for _, slot := range l.Sorted {
+		for cl := range l.Parts[slot].In {
+			checkConverged(l, l.Parts[slot], id.Cluster(cl), r)
 		}
 	}
 }
