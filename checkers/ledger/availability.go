@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/internal/facts/book"
 	"mirrorsim/checkers/outage"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
@@ -76,17 +77,17 @@ func (a *audit) whyUnavailable(c id.Cluster, standing *Shadow, w *book.Write) st
 	const undecided = " when the run ends, so a loss cannot be ruled out"
 	name := a.Topology.Names.Cluster
 	if base := standing.firstCorrupt(); base <= w.Offset {
-		return "unreadable when the run ends: the batch at offset " + Num(base) + " is corrupt on the leader of " + name(c)
+		return "unreadable when the run ends: the batch at offset " + spell.Num(base) + " is corrupt on the leader of " + name(c)
 	}
 	for i := range standing.Open {
 		x := &standing.Open[i]
 		willEnd := !a.pt.In[c].Mirrored && a.Records.AwaitsCoordinator(a.pt, c, x) // a mirror takes no marker from its own coordinator
 		if !willEnd && standing.blocksFrom(x) <= w.Offset {
-			return "unreadable when the run ends: a transaction stays open from offset " + Num(x.First) + " on " + name(c)
+			return "unreadable when the run ends: a transaction stays open from offset " + spell.Num(x.First) + " on " + name(c)
 		}
 	}
 	if x := standing.abortOver(w); x != nil {
-		return "hidden on " + name(c) + " by the aborted transaction of another producer with its ID, from offset " + Num(x.First)
+		return "hidden on " + name(c) + " by the aborted transaction of another producer with its ID, from offset " + spell.Num(x.First)
 	}
 	replicas, closest := replicaSet{a.Ledger, a.pt, c}, notRunning
 	for broker := range id.Node(len(a.pt.Replicas)) {

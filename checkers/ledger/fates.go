@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/internal/facts/book"
 	"mirrorsim/checkers/internal/facts/committed"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -201,7 +202,7 @@ func (t tracker) vanished(x *committed.Batch, faulted bool) {
 
 // damage records that the latest fault outside the fault model has changed the log at b.
 func (t tracker) damage(b *record.Batch, verb string) {
-	why := t.cp.Excuse + verb + Spell(b) + " of " + t.Where(t.pt, t.c)
+	why := t.cp.Excuse + verb + spell.Batch(b) + " of " + t.Where(t.pt, t.c)
 	t.cp.History.Damage(b, t.e.Index, why)
 	t.Histories.noteDamage(t.pt, why)
 	t.cp.setDeparture(0)

@@ -3,6 +3,7 @@ package ledger
 import (
 	"slices"
 
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -163,9 +164,9 @@ func (ls *Logs) Difference(pt *Part, a, b id.Node, from, to int64) (string, [2]s
 func (ls *Logs) describeEntry(pt *Part, n id.Node, i int, to int64) (string, uint64) {
 	s := pt.Replicas[n]
 	if i >= len(s.Log) || s.Log[i].Batch.Base >= to {
-		return ls.ledger.Replica(pt, n) + " has no further batch below offset " + Num(to), 0
+		return ls.ledger.Replica(pt, n) + " has no further batch below offset " + spell.Num(to), 0
 	}
-	return ls.ledger.Replica(pt, n) + " has " + Contents(s.Log[i].Batch), s.Log[i].Index
+	return ls.ledger.Replica(pt, n) + " has " + spell.Contents(s.Log[i].Batch), s.Log[i].Index
 }
 
 // CommonEnd is up to where the destination's log is the source's, at most boundary. A stop may come before the logs are

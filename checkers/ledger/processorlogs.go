@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/facts/delivery"
 	"mirrorsim/checkers/internal/facts/processing"
 	"mirrorsim/checkers/internal/facts/production"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 )
 
@@ -160,7 +161,7 @@ func (v productionLogs) Read(p id.Partition) iter.Seq2[book.Key, bool] {
 func (v productionLogs) noteUnreadable(a *audit, c id.Cluster, k book.Key) {
 	if w := a.pt.book.Find(k); *v.unreadable == "" && w != nil && w.Promised {
 		if why := a.whyUnavailable(c, a.logs[c].Shadow, w); why != "" {
-			*v.unreadable = "offset " + Num(k.Offset) + " of " + a.Where(a.pt, c) + " is " + why
+			*v.unreadable = "offset " + spell.Num(k.Offset) + " of " + a.Where(a.pt, c) + " is " + why
 		}
 	}
 }

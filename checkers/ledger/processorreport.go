@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/internal/facts/book"
 	"mirrorsim/checkers/internal/facts/processing"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 )
 
@@ -42,7 +43,7 @@ func (r *ProcessorReport) Summary() string {
 	var parts []string
 	add := func(faults []ProcessFault, one, many string) {
 		if len(faults) > 0 {
-			parts = append(parts, Several(len(faults), one, many))
+			parts = append(parts, spell.Several(len(faults), one, many))
 		}
 	}
 	add(r.NoResult, "input has no result", "inputs have no result")

@@ -5,17 +5,18 @@ import (
 	"strconv"
 
 	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 )
 
 // AppendText appends the report as text for people: one line a failover and an alignment, then the headings that are
 // not empty, with one line a record.
 func (r *LossReport) AppendText(dst []byte, names *id.Names) []byte {
-	return r.AppendFate(append(dst, "partition "+names.Partition(r.Partition)...), names, SpellAge)
+	return r.AppendFate(append(dst, "partition "+names.Partition(r.Partition)...), names, spell.Age)
 }
 
-// AppendFate appends the part of the text that follows the partition's name. spell formats the time for which both clusters were writable.
-func (r *LossReport) AppendFate(dst []byte, names *id.Names, spell func(id.Duration) string) []byte {
+// AppendFate appends the part of the text that follows the partition's name. formatTime formats the time for which both clusters were writable.
+func (r *LossReport) AppendFate(dst []byte, names *id.Names, formatTime func(id.Duration) string) []byte {
 	switch {
 	case r.Decided && r.Authority == NoCluster:
 		dst = append(dst, ": no active cluster, the topic was deleted\n"...)
@@ -37,7 +38,7 @@ func (r *LossReport) AppendFate(dst []byte, names *id.Names, spell func(id.Durat
 		dst = r.Alignments[i].appendText(dst, names)
 	}
 	if r.BothWritable > 0 {
-		dst = append(dst, "  both clusters were writable for "+spell(r.BothWritable)+"\n"...)
+		dst = append(dst, "  both clusters were writable for "+formatTime(r.BothWritable)+"\n"...)
 	}
 	for _, category := range book.Categories {
 		records := r.printed(category.Category)
@@ -57,7 +58,7 @@ func (r *LossReport) AppendFate(dst []byte, names *id.Names, spell func(id.Durat
 	}
 	for _, g := range r.Groups {
 		group := names.Node(g.Group) + " on " + names.Cluster(g.Cluster)
-		counts := Several(g.Again, "record", "records") + " read again, " + Num(g.PassedOver) + " skipped"
+		counts := spell.Several(g.Again, "record", "records") + " read again, " + spell.Num(g.PassedOver) + " skipped"
 		dst = append(dst, "  group "+group+": "+counts+"\n"...)
 	}
 	return dst
@@ -87,18 +88,18 @@ func (x *MissedRecord) Reader(names *id.Names) string {
 func (r *LossReport) appendTransactions(dst []byte, names *id.Names) []byte {
 	dst = r.appendTurned(dst, names)
 	if n := len(r.Hanging); n > 0 {
-		dst = append(dst, "  hanging: "+Several(n, "transaction", "transactions")+" that no coordinator will end\n"...)
+		dst = append(dst, "  hanging: "+spell.Several(n, "transaction", "transactions")+" that no coordinator will end\n"...)
 	}
 	for _, x := range r.Hanging {
-		dst = append(dst, "    "+names.Cluster(x.Cluster)+" "+names.Partition(r.Partition)+" producer "+Num(x.ProducerID)+" epoch "+
-			Num(int64(x.Epoch))+" from offset "+Num(x.First)+", open for "+SpellAge(x.Age)+"\n"...)
+		dst = append(dst, "    "+names.Cluster(x.Cluster)+" "+names.Partition(r.Partition)+" producer "+spell.Num(x.ProducerID)+" epoch "+
+			spell.Num(int64(x.Epoch))+" from offset "+spell.Num(x.First)+", open for "+spell.Age(x.Age)+"\n"...)
 	}
 	if n := len(r.Duplicates); n > 0 {
-		dst = append(dst, "  duplicates: "+Several(n, "record", "records")+" stored both before and after a reset marker\n"...)
+		dst = append(dst, "  duplicates: "+spell.Several(n, "record", "records")+" stored both before and after a reset marker\n"...)
 	}
 	for _, x := range r.Duplicates {
-		dst = append(dst, "    "+names.Cluster(x.Cluster)+" "+describeRecord(x.Key, x.Value)+
-			" at offsets "+Num(x.First)+" and "+Num(x.Second)+"\n"...)
+		dst = append(dst, "    "+names.Cluster(x.Cluster)+" "+spell.Record(x.Key, x.Value)+
+			" at offsets "+spell.Num(x.First)+" and "+spell.Num(x.Second)+"\n"...)
 	}
 	return dst
 }
@@ -107,7 +108,7 @@ func (r *LossReport) appendTransactions(dst []byte, names *id.Names) []byte {
 func (r *LossReport) appendTurned(dst []byte, names *id.Names) []byte {
 	own := slices.DeleteFunc(slices.Clone(r.Turned), func(x TurnedTransaction) bool { return x.Source != x.Destination })
 	if n := len(r.Turned) - len(own); n > 0 {
-		dst = append(dst, "  reversed: "+Several(n, "transaction", "transactions")+" committed at the source but aborted by the failover\n"...)
+		dst = append(dst, "  reversed: "+spell.Several(n, "transaction", "transactions")+" committed at the source but aborted by the failover\n"...)
 	}
 	for _, x := range r.Turned {
 		if x.Source != x.Destination {
@@ -115,7 +116,7 @@ func (r *LossReport) appendTurned(dst []byte, names *id.Names) []byte {
 		}
 	}
 	if n := len(own); n > 0 {
-		dst = append(dst, "  reversed: "+Several(n, "transaction", "transactions")+
+		dst = append(dst, "  reversed: "+spell.Several(n, "transaction", "transactions")+
 			" committed by this cluster's own coordinator but aborted by the failover\n"...)
 	}
 	for i := range own {
@@ -126,28 +127,9 @@ func (r *LossReport) appendTurned(dst []byte, names *id.Names) []byte {
 
 // text is the transaction as it stands where the stop has aborted it.
 func (x *TurnedTransaction) text(names *id.Names) string {
-	return names.Cluster(x.Destination) + " producer " + Num(x.ProducerID) + " epoch " + Num(int64(x.Epoch)) + " from offset " +
-		Num(x.First) + ": " +
-		Several(x.Records, "record", "records") + ", aborted at offset " + Num(x.Abort)
-}
-
-// SpellAge formats a time in whole milliseconds. From one minute on it has the format of every report, such as 4m10s or 2d16h: whole
-// seconds, or from one day on whole minutes, without the units that are zero.
-func SpellAge(d id.Duration) string {
-	const hour, day = 60 * id.Minute, 24 * 60 * id.Minute
-	if d < id.Minute {
-		return (d / id.Millisecond * id.Millisecond).String()
-	}
-	if d >= day {
-		d -= d % id.Minute
-	}
-	var text string
-	for i, unit := range [...]id.Duration{day, hour, id.Minute, id.Second} {
-		if d >= unit {
-			text, d = text+Num(int64(d/unit))+"dhms"[i:i+1], d%unit
-		}
-	}
-	return text
+	return names.Cluster(x.Destination) + " producer " + spell.Num(x.ProducerID) + " epoch " + spell.Num(int64(x.Epoch)) + " from offset " +
+		spell.Num(x.First) + ": " +
+		spell.Several(x.Records, "record", "records") + ", aborted at offset " + spell.Num(x.Abort)
 }
 
 // printed returns the records that a verbose report lists under a category. No record is both copied again and not.
@@ -199,7 +181,7 @@ func (a *Alignment) appendText(dst []byte, names *id.Names) []byte {
 	if !a.Found {
 		return append(dst, "no LME, so the log is copied from scratch\n"...)
 	}
-	return append(dst, "LME "+Num(int64(a.Epoch))+"\n"...)
+	return append(dst, "LME "+spell.Num(int64(a.Epoch))+"\n"...)
 }
 
 func clusterName(c id.Cluster, names *id.Names) string {
@@ -213,7 +195,7 @@ func (x *LostRecord) appendText(dst []byte, names *id.Names) []byte {
 	dst = append(dst, "    "+names.Cluster(x.Cluster)+" "...)
 	dst = strconv.AppendInt(dst, x.Offset, 10)
 	dst = strconv.AppendInt(append(dst, '@'), int64(x.Epoch), 10)
-	dst = append(dst, " "+describeRecord(x.Key, x.Value)...)
+	dst = append(dst, " "+spell.Record(x.Key, x.Value)...)
 	if x.Acknowledged {
 		return append(dst, ", acknowledged\n"...)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -267,7 +268,7 @@ func (s *Shadow) firstUncompacted(x *Transaction) int64 {
 
 // String is a transaction in words.
 func (x *Transaction) String() string {
-	return "the transaction of producer " + Num(x.producer) + " (epoch " + Num(int64(x.epoch)) + ", first offset " + Num(x.First) + ")"
+	return "the transaction of producer " + spell.Num(x.producer) + " (epoch " + spell.Num(int64(x.epoch)) + ", first offset " + spell.Num(x.First) + ")"
 }
 
 // Pinned says which transaction keeps the last stable offset of s where it is.

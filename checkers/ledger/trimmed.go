@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/facts/committed"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -42,8 +43,8 @@ func (hs *Histories) SkippedBatches(pt *Part, s, o *Shadow) (all []*record.Batch
 // BeginsAbove says that the log of node n begins above the batches that it passed over, and node source has them.
 func (hs *Histories) BeginsAbove(pt *Part, n, source id.Node, over []*record.Batch) (words string, facts [2]string) {
 	l := hs.ledger
-	facts = [2]string{l.Replica(pt, source) + " has " + Contents(over[0]),
-		l.Replica(pt, n) + " starts at offset " + Num(pt.Replicas[n].Start) + ", although that batch was never deleted"}
-	return l.Replica(pt, n) + " starts at offset " + Num(pt.Replicas[n].Start) + " and never copied " + Contents(over[0]) + "; " +
+	facts = [2]string{l.Replica(pt, source) + " has " + spell.Contents(over[0]),
+		l.Replica(pt, n) + " starts at offset " + spell.Num(pt.Replicas[n].Start) + ", although that batch was never deleted"}
+	return l.Replica(pt, n) + " starts at offset " + spell.Num(pt.Replicas[n].Start) + " and never copied " + spell.Contents(over[0]) + "; " +
 		l.Replica(pt, source) + " has that batch, and neither retention nor DeleteRecords removed it", facts
 }

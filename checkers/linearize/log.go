@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/about"
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -28,7 +28,7 @@ type branch struct {
 // logState is the end offset of a branch, which determines its contents.
 type logState int64
 
-func (s logState) describe(*id.Names) string { return "the log ends at offset " + ledger.Num(int64(s)) }
+func (s logState) describe(*id.Names) string { return "the log ends at offset " + spell.Num(int64(s)) }
 
 // appendAct adds a batch to a log that ends at after. A mirror of a compacted log may leave a gap before base.
 type appendAct struct {
@@ -52,7 +52,7 @@ func (a *appendAct) addTo(x about.Subject) about.Subject {
 }
 
 func (a *appendAct) describe(n *id.Names) string {
-	return "the append by " + n.Node(a.node) + " at offset " + ledger.Num(a.base)
+	return "the append by " + n.Node(a.node) + " at offset " + spell.Num(a.base)
 }
 
 // fetchAct is a fetch that returned batches. It need not reach the end, because a new leader's high watermark may lag.
@@ -67,7 +67,7 @@ func (a *fetchAct) apply(s logState) (logState, bool) { return s, a.defect == ""
 func (a *fetchAct) addTo(x about.Subject) about.Subject { return x.Client(a.node).At(a.from) }
 
 func (a *fetchAct) describe(n *id.Names) string {
-	return "the read by " + n.Node(a.node) + " from offset " + ledger.Num(a.from) + " to " + ledger.Num(a.to)
+	return "the read by " + n.Node(a.node) + " from offset " + spell.Num(a.from) + " to " + spell.Num(a.to)
 }
 
 // leaderAct observes a leader's log, which has the committed batches below an offset.
@@ -81,7 +81,7 @@ func (a *leaderAct) apply(s logState) (logState, bool) { return s, int64(s) <= a
 func (a *leaderAct) addTo(x about.Subject) about.Subject { return x.On(a.node).At(a.below) }
 
 func (a *leaderAct) describe(n *id.Names) string {
-	return "the log of " + n.Node(a.node) + ", which matches the committed log only below offset " + ledger.Num(a.below)
+	return "the log of " + n.Node(a.node) + ", which matches the committed log only below offset " + spell.Num(a.below)
 }
 
 // Log returns the committed log of a partition on a cluster.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 )
 
@@ -61,7 +61,7 @@ func (c *CrossCheck) rows(ops []porcupine.Operation) (drawn []porcupine.Operatio
 		}
 		row := node
 		for n := int64(2); busy[row] > op.Call; n++ {
-			row = node + " (" + ledger.Num(n) + ")"
+			row = node + " (" + spell.Num(n) + ")"
 		}
 		if busy[row] == 0 {
 			names = append(names, row)

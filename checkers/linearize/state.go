@@ -5,7 +5,8 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/about"
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/internal/facts/states"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -44,20 +45,20 @@ type version struct {
 func versionOf(s *record.MirrorState) version { return version{s.State, s.StateEpoch, s.Run} }
 
 func (v version) describe(n *id.Names) string {
-	return v.state.Name(n) + "#" + ledger.Num(int64(v.epoch))
+	return v.state.Name(n) + "#" + spell.Num(int64(v.epoch))
 }
 
 // entryState is an entry as the specification sees it.
 type entryState struct {
 	version
-	position ledger.PositionValue
+	position states.PositionValue
 	life     int64 // identifies the incarnations of mirror and topic
 	highest  int32 // the highest leader epoch of a write that took effect
 	writes   int
 }
 
 func (s entryState) describe(n *id.Names) string {
-	return s.version.describe(n) + ", run " + ledger.Num(int64(s.run)) + ", written in leader epoch " + ledger.Num(int64(s.highest))
+	return s.version.describe(n) + ", run " + spell.Num(int64(s.run)) + ", written in leader epoch " + spell.Num(int64(s.highest))
 }
 
 // after returns the entry after a record, and whether the record may follow s.
@@ -66,11 +67,11 @@ func (s entryState) after(r *record.MirrorState) (entryState, bool) {
 		s = entryState{life: r.Life, writes: s.writes}
 	}
 	legal := r.LeaderEpoch >= s.highest
-	switch position := (ledger.PositionValue{Epoch: r.Epoch, Run: r.Run, Offset: r.Offset}); {
+	switch position := (states.PositionValue{Epoch: r.Epoch, Run: r.Run, Offset: r.Offset}); {
 	case r.Tombstone:
 		return s, true
 	case r.Kind == record.MirrorPartitionState:
-		legal = legal && r.StateEpoch == s.epoch+1 && (s.state == r.State || ledger.LegalFrom[r.State]&(1<<s.state) != 0)
+		legal = legal && r.StateEpoch == s.epoch+1 && (s.state == r.State || states.LegalFrom[r.State]&(1<<s.state) != 0)
 		s.version = versionOf(r)
 	case position == s.position: // a repeat changes nothing and fences nobody
 		return s, true
@@ -108,7 +109,7 @@ func (a *writeAct) describe(n *id.Names) string {
 	case a.record.Kind == record.LastMirroredEpochs:
 		what = "the last mirrored epoch"
 	}
-	return "the write of " + what + " by " + n.Node(a.node) + " in leader epoch " + ledger.Num(int64(a.record.LeaderEpoch))
+	return "the write of " + what + " by " + n.Node(a.node) + " in leader epoch " + spell.Num(int64(a.record.LeaderEpoch))
 }
 
 // readAct is a read of the state by a partition's leader.
@@ -232,7 +233,7 @@ func (c *CrossCheck) stateWriteReturned(o *crossEntry, result typed.StateWriteRe
 	if w := o.acknowledged(answered); w != nil {
 		w.returned = cmp.Or(w.returned, at)
 	} else if w := o.newest(requested); w != nil {
-		w.returned, w.defect = at, defect("it was acknowledged with state epoch "+ledger.Num(int64(result.StateEpoch)))
+		w.returned, w.defect = at, defect("it was acknowledged with state epoch "+spell.Num(int64(result.StateEpoch)))
 	}
 	c.cutAfterWrite(o, at)
 }

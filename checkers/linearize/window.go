@@ -7,8 +7,8 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"mirrorsim/checkers/internal/about"
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 )
 
@@ -149,7 +149,7 @@ func complain(
 			stuck = i
 		}
 	}
-	text := "the history of " + object + " (" + ledger.Several(len(ops), "operation", "operations") + ") is not linearizable: "
+	text := "the history of " + object + " (" + spell.Several(len(ops), "operation", "operations") + ") is not linearizable: "
 	if n := len(longest); n > 0 {
 		cited = append(cited, ops[longest[n-1]])
 		text += "after " + spoken(names, ops[longest[n-1]])

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -146,7 +147,7 @@ func (v Judge) lag(t Task) progress {
 	l := v.ledger
 	lag, known := l.Lag(t.Cluster, t.Pt.ID)
 	if !known {
-		why := "has had no fetch response from its source in leader epoch " + ledger.Num(int64(t.Cp.LeaderEpoch))
+		why := "has had no fetch response from its source in leader epoch " + spell.Num(int64(t.Cp.LeaderEpoch))
 		return unfinished(v.subject(t, symptom.Lag), why, asked, "its lag is unknown")
 	}
 	source := l.Metadata.SourceCluster(t.Cluster, l.Topic(t.Pt).Mirror[t.Cluster])
@@ -158,11 +159,11 @@ func (v Judge) lag(t Task) progress {
 	if lag == 0 {
 		return progress{}
 	}
-	why := "has lag " + ledger.Num(lag) + " and last fetched from " + l.Name(t.Cp.Heard.Source)
+	why := "has lag " + spell.Num(lag) + " and last fetched from " + l.Name(t.Cp.Heard.Source)
 	if source != ledger.NoCluster && t.Pt.In[source].Leader != t.Cp.Heard.Source {
 		why += ", an old leader of " + l.Where(t.Pt, source)
 	}
-	p := unfinished(v.subject(t, symptom.Lag), why, asked, "its lag is "+ledger.Num(lag))
+	p := unfinished(v.subject(t, symptom.Lag), why, asked, "its lag is "+spell.Num(lag))
 	if log := l.Logs.OfLeader(t.Pt, t.Cluster); log != nil && lag == log.End-log.HighWatermark { // it has copied everything
 		return p.waitingFor(v.loweredMinimumWait(t.place()))
 	}
@@ -190,7 +191,7 @@ func (v Judge) faultIsolation(t Task) progress {
 func (v Judge) becomesWritable(t Task) progress {
 	l, cp := v.ledger, t.Cp
 	if t.writes {
-		why := "has let " + ledger.Num(int64(cp.Timeouts.Count)) + " writes of " + l.Name(t.client) + " in a row time out"
+		why := "has let " + spell.Num(int64(cp.Timeouts.Count)) + " writes of " + l.Name(t.client) + " in a row time out"
 		return unfinished(v.subject(t, symptom.WritesTimeOut).Client(t.client), why,
 			"a writable partition must acknowledge a write", "the partition "+why)
 	}
@@ -204,7 +205,7 @@ func (v Judge) becomesWritable(t Task) progress {
 	}
 	shown, found := symptom.NoLeader, "there is no leader"
 	if cp.Leader != id.None {
-		shown, found = symptom.NotWritable, l.Name(cp.Leader)+" is the leader in epoch "+ledger.Num(int64(cp.LeaderEpoch))+" and rejects writes"
+		shown, found = symptom.NotWritable, l.Name(cp.Leader)+" is the leader in epoch "+spell.Num(int64(cp.LeaderEpoch))+" and rejects writes"
 	}
 	return unfinished(v.subject(t, shown), "should be "+wanted+" but is not writable: "+found, "the partition should be "+wanted, found)
 }
@@ -233,10 +234,10 @@ func (v Judge) unreadRecords(t Task) progress {
 	if log == nil || r.next <= log.HighWatermark && log.NextFrom(r.next) >= log.HighWatermark {
 		return progress{}
 	}
-	consumer, end := v.ledger.Name(t.client), ledger.Num(log.HighWatermark)
+	consumer, end := v.ledger.Name(t.client), spell.Num(log.HighWatermark)
 	p := unfinished(v.subject(t, symptom.StuckConsumer).Client(t.client).At(r.next),
-		"has consumer "+consumer+" stuck at offset "+ledger.Num(r.next)+", with the high watermark at "+end,
-		"the high watermark is "+end, consumer+" is at offset "+ledger.Num(r.next))
+		"has consumer "+consumer+" stuck at offset "+spell.Num(r.next)+", with the high watermark at "+end,
+		"the high watermark is "+end, consumer+" is at offset "+spell.Num(r.next))
 	if r.next < 0 {
 		p.why = "has consumer " + consumer + " without a fetch position"
 		return p

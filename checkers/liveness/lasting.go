@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/outage"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -133,7 +134,7 @@ func (v Judge) missedSource(t Task) progress {
 	failed := "FAILED because " + record.SourceUnreachable.String()
 	subject, asked, found := v.subject(t, symptom.WrongState), "the source has a broker in the core", "the partition is "+failed
 	if retries := t.Cp.Retry.FailedSince(l.Metadata.LastChange); retries > brokers {
-		return unfinished(subject, "is still "+failed+", after "+ledger.Num(int64(retries))+" retries with no other change", asked, found)
+		return unfinished(subject, "is still "+failed+", after "+spell.Num(int64(retries))+" retries with no other change", asked, found)
 	}
 	why := "is " + failed + ", and has had too few retries to ask every broker"
 	return unfinished(subject, why, asked, found).waitingFor(wait{cause: fewRetries})

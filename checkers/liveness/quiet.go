@@ -2,6 +2,7 @@ package liveness
 
 import (
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -77,17 +78,17 @@ func unsettled(l *ledger.Ledger, pt *ledger.Part, cp *ledger.ClusterPart, c id.C
 	}
 	s := l.Logs.OfLeader(pt, c)
 	if !cp.Current(cp.Leader, s) {
-		return "is waiting for " + l.Name(cp.Leader) + " to become leader in epoch " + ledger.Num(int64(cp.LeaderEpoch))
+		return "is waiting for " + l.Name(cp.Leader) + " to become leader in epoch " + spell.Num(int64(cp.LeaderEpoch))
 	}
 	if s.HighWatermark != s.End {
-		return "has high watermark " + ledger.Num(s.HighWatermark) + ", below the log end offset " + ledger.Num(s.End)
+		return "has high watermark " + spell.Num(s.HighWatermark) + ", below the log end offset " + spell.Num(s.End)
 	}
 	for n, r := range pt.Replicas {
 		if !cp.ISR.Has(id.Node(n)) || l.Metadata.Nodes[n].Down {
 			continue
 		}
 		if r == nil || r.End != s.End || r.HighWatermark != s.End {
-			return "is waiting for " + l.Name(id.Node(n)) + " to catch up to offset " + ledger.Num(s.End)
+			return "is waiting for " + l.Name(id.Node(n)) + " to catch up to offset " + spell.Num(s.End)
 		}
 	}
 	return stateDifference(l, pt, cp, c)
@@ -105,7 +106,7 @@ func stateDifference(l *ledger.Ledger, pt *ledger.Part, cp *ledger.ClusterPart, 
 			return "has had no fetch response from its source yet"
 		}
 		if lag += unseenLag(l, pt, c); lag != 0 {
-			return "has lag " + ledger.Num(lag)
+			return "has lag " + spell.Num(lag)
 		}
 	}
 	if want == record.Stopped && !l.Logs.OfLeader(pt, c).Writable {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/cmd/mirrorsim/progress"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/explore"
@@ -203,7 +203,7 @@ func (f *exploreFlags) print(out io.Writer, r *explore.ExploreReport, kept int) 
 		r.States, r.Transitions, r.Depth, r.Ends, r.Unfinished)
 	if p := r.Prices; f.verbose {
 		fmt.Fprintf(out, "Skipped %d commuting transitions. Largest frontier: %d. Speed: %d states/s with %s.\n",
-			r.LeftOut, r.Widest, r.PerSecond, ledger.Several(r.Jobs, "job", "jobs"))
+			r.LeftOut, r.Widest, r.PerSecond, spell.Several(r.Jobs, "job", "jobs"))
 		fmt.Fprintf(out, "Median microseconds: fork %.1f, step %.1f, fingerprint %.1f; cloning and hashing the checkers alone %.1f.\n",
 			p.Fork, p.Step, p.Fingerprint, p.Monitor)
 	}
@@ -230,5 +230,5 @@ func (f *exploreFlags) print(out io.Writer, r *explore.ExploreReport, kept int) 
 }
 
 func bounds(reorderings, crashes int) string {
-	return ledger.Several(reorderings, "reordering", "reorderings") + " and " + ledger.Several(crashes, "crash", "crashes")
+	return spell.Several(reorderings, "reordering", "reorderings") + " and " + spell.Several(crashes, "crash", "crashes")
 }

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
@@ -58,16 +58,16 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 
 // replayText says how a replay compares with its recording.
 func replayText(x *runner.Replay) string {
-	text := fmt.Sprintf("The replay matches the recording (%s).\n", ledger.Several(x.Result.Events, "event", "events"))
+	text := fmt.Sprintf("The replay matches the recording (%s).\n", spell.Several(x.Result.Events, "event", "events"))
 	if x.Differs != nil {
 		text = fmt.Sprintf("The replay does not match the recording. The model or the options may have changed since it was recorded.\n"+
 			"The runs agree until %v.\n", x.Differs)
 	}
 	if x.Removed > 0 {
-		text += ledger.Several(x.Removed, "choose line was", "choose lines were") + " removed from the recording.\n"
+		text += spell.Several(x.Removed, "choose line was", "choose lines were") + " removed from the recording.\n"
 	}
 	if x.Unused > 0 {
-		text += ledger.Several(x.Unused, "choose line", "choose lines") + " never applied.\n"
+		text += spell.Several(x.Unused, "choose line", "choose lines") + " never applied.\n"
 	}
 	return "\n" + text
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/findings"
@@ -100,7 +100,7 @@ func (x *source) schedule() string {
 	case x.Seed != nil:
 		return fmt.Sprintf("seed %d", *x.Seed)
 	case n > 0:
-		return ledger.Several(n, "schedule perturbation", "schedule perturbations")
+		return spell.Several(n, "schedule perturbation", "schedule perturbations")
 	}
 	return "default schedule"
 }

@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -299,7 +299,7 @@ func (f *shrinkFlags) tell(out, diag io.Writer, x *shrink.Shrunk, doom *shrink.D
 	default:
 		runArgs := runnable(f.out) + runner.ReportProtocol{Leader: x.Scenario.Leader}.LeaderFlag()
 		fmt.Fprintf(out, "%v\nShrunk in %s from %v to %v.\nReproduce: mirrorsim run %s\n", x.Problem,
-			ledger.Several(x.Runs, "run", "runs"), x.Before, x.After, runArgs)
+			spell.Several(x.Runs, "run", "runs"), x.Before, x.After, runArgs)
 	}
 	if doom != nil && !*f.json {
 		fmt.Fprintln(out, "\nPoint of no return:")

@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/format"
 )
 
@@ -118,7 +118,7 @@ func arguments(least, most int) cobra.PositionalArgs {
 		name := strings.TrimPrefix(c.CommandPath(), "mirrorsim ")
 		x := &format.InputError{
 			Word:    c.Name(),
-			Message: fmt.Sprintf("%s cannot take %s", name, ledger.Several(len(args), "argument", "arguments")),
+			Message: fmt.Sprintf("%s cannot take %s", name, spell.Several(len(args), "argument", "arguments")),
 			Want:    []string{strings.TrimSuffix(c.UseLine(), " [flags]")},
 		}
 		if most >= 0 && len(args) > most {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/diagnose"
@@ -210,7 +210,7 @@ func (rep *verified) conclude(out io.Writer, total int, verbose, asJSON bool) er
 	case verbose:
 		fmt.Fprintln(out, "Not exercised:", strings.Join(rep.NotExercised, ", "))
 	default:
-		fmt.Fprintf(out, "Not exercised: %s (--verbose names them)\n", ledger.Several(len(rep.NotExercised), "property", "properties"))
+		fmt.Fprintf(out, "Not exercised: %s (--verbose names them)\n", spell.Several(len(rep.NotExercised), "property", "properties"))
 	}
 	if !asJSON && rep.Leader != "" {
 		fmt.Fprint(out, rep.leaderLine())

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
@@ -99,7 +99,7 @@ func (c *verifyCaveats) keepResultOf(x *verdict.Run) {
 
 // print prints the counts of one scenario's runs, and what they did not judge.
 func (c *verifyCaveats) print(out io.Writer, runs, known, failed int, leaders *explain.LeaderTally) {
-	counts := ledger.Several(runs, "run", "runs")
+	counts := spell.Several(runs, "run", "runs")
 	if known > 0 {
 		counts += fmt.Sprintf(", %d with a known flaw", known)
 	}

@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -72,9 +72,9 @@ func (rep *verified) leaderLine() string {
 	return fmt.Sprintf(
 		"Leader %s: ran %s; skipped %s and %s\n",
 		runner.Quoted(rep.Leader),
-		ledger.Several(rep.Scenarios, "scenario", "scenarios"),
-		ledger.Several(whole, "scenario", "scenarios"),
-		ledger.Several(len(rep.Skipped)-whole, "wrong line", "wrong lines"),
+		spell.Several(rep.Scenarios, "scenario", "scenarios"),
+		spell.Several(whole, "scenario", "scenarios"),
+		spell.Several(len(rep.Skipped)-whole, "wrong line", "wrong lines"),
 	)
 }
 

@@ -6,7 +6,7 @@ import (
 	"io"
 	"slices"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
@@ -52,15 +52,15 @@ func (s *catalogueSummary) print(out io.Writer, causes []explain.Finding) {
 	if s.listed > 0 {
 		counts += fmt.Sprintf(", %d listed above", s.listed)
 	}
-	total := ledger.Several(s.passed+s.known+s.listed, "test case", "test cases")
+	total := spell.Several(s.passed+s.known+s.listed, "test case", "test cases")
 	fmt.Fprintf(out, "%s: %s. --verbose lists each case and its runs.\n", total, counts)
 	if s.excusing > 0 {
 		fmt.Fprintf(out, "In %s, some checks were skipped because a fault or request voids the guarantee.\n",
-			ledger.Several(s.excusing, "case", "cases"))
+			spell.Several(s.excusing, "case", "cases"))
 	}
 	if s.ownOptions > 0 {
 		fmt.Fprintf(out, "In %s, the file sets protocol options of its own, such as a fix that it tests.\n",
-			ledger.Several(s.ownOptions, "case", "cases"))
+			spell.Several(s.ownOptions, "case", "cases"))
 	}
 }
 

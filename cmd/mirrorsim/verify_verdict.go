@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/verdict"
 )
@@ -35,7 +35,7 @@ func (rep *verified) leaderBreaksRule() bool {
 func (rep *verified) lastLine(total, warnings int) string {
 	switch {
 	case rep.StoppedEarly:
-		return fmt.Sprintf("unknown: stopped early, when %d of %s were verified", rep.Scenarios, ledger.Several(total, "scenario", "scenarios"))
+		return fmt.Sprintf("unknown: stopped early, when %d of %s were verified", rep.Scenarios, spell.Several(total, "scenario", "scenarios"))
 	case rep.allSkipped():
 		return "unknown: every scenario was skipped"
 	case len(rep.Problems) > 0:
@@ -59,7 +59,7 @@ func (rep *verified) failedLine() string {
 			causes = append(causes, p.Findings...)
 		}
 	}
-	line := fmt.Sprintf("%s: %d of %s failed", rep.word(), len(rep.Problems), ledger.Several(rep.Runs, "run", "runs"))
+	line := fmt.Sprintf("%s: %d of %s failed", rep.word(), len(rep.Problems), spell.Several(rep.Runs, "run", "runs"))
 	if !rep.AllowKnown && rep.Leader == "" {
 		if flawed > 0 {
 			line += fmt.Sprintf("; %d of them show a known flaw of the protocol (%s)", flawed, explain.Pages(causes))
@@ -90,12 +90,12 @@ func (rep *verified) knownCauses() string {
 
 // unknownLine is the last line of a verification that its warnings, undecided runs or unconfirmed runs keep from passing.
 func (rep *verified) unknownLine(warnings int) string {
-	line := "unknown: " + ledger.Several(rep.Runs, "run", "runs") + ", " + ledger.Several(warnings, "warning", "warnings")
+	line := "unknown: " + spell.Several(rep.Runs, "run", "runs") + ", " + spell.Several(warnings, "warning", "warnings")
 	if rep.Undecided > 0 {
-		line += ", " + ledger.Several(rep.Undecided, "undecided run", "undecided runs")
+		line += ", " + spell.Several(rep.Undecided, "undecided run", "undecided runs")
 	}
 	if rep.Unconfirmed > 0 {
-		line += ", " + ledger.Several(rep.Unconfirmed, "unconfirmed run", "unconfirmed runs")
+		line += ", " + spell.Several(rep.Unconfirmed, "unconfirmed run", "unconfirmed runs")
 	}
 	return line
 }
@@ -106,7 +106,7 @@ func (rep *verified) passedLine(warnings int) string {
 	if rep.Known > 0 {
 		word = "holds apart from known flaws"
 	}
-	line := word + ": " + ledger.Several(rep.Runs, "run", "runs")
+	line := word + ": " + spell.Several(rep.Runs, "run", "runs")
 	if rep.AllowKnown {
 		line += fmt.Sprintf(", %d with only %s, 0 with new failures", rep.Known, rep.knownCauses())
 	} else {
@@ -116,7 +116,7 @@ func (rep *verified) passedLine(warnings int) string {
 		warnings -= rep.summary.omittedWarnings
 	}
 	if warnings > 0 {
-		line += ", " + ledger.Several(warnings, "warning", "warnings")
+		line += ", " + spell.Several(warnings, "warning", "warnings")
 	}
 	return line
 }

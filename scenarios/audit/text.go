@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/textfile"
 )
 
@@ -182,4 +182,4 @@ func (f *Failback) write(b *strings.Builder, diverged bool) {
 	}
 }
 
-func plural[N int | int64](n N, noun string) string { return ledger.Several(n, noun, "") }
+func plural[N int | int64](n N, noun string) string { return spell.Several(n, noun, "") }

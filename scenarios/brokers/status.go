@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/brokers/internal/drive"
 )
 
@@ -31,7 +31,7 @@ func (x *execution) announce(batches []*drive.Batch, runs int) {
 	}
 	minutes := max(int(slices.Max(busy).Round(time.Minute).Minutes()), 1)
 	x.options.Status(fmt.Sprintf("%s on %s of clusters: a pass takes about %s, and can take twice as long on a busy machine",
-		ledger.Several(runs, "run", "runs"), ledger.Several(len(batches), "set", "sets"), ledger.Several(minutes, "minute", "minutes")))
+		spell.Several(runs, "run", "runs"), spell.Several(len(batches), "set", "sets"), spell.Several(minutes, "minute", "minutes")))
 }
 
 // starting reports that the brokers of a batch are being started.
@@ -84,7 +84,7 @@ func (x *execution) status(w wait, others int) {
 		line += fmt.Sprintf(" (%v so far)", waited)
 	}
 	if others > 0 {
-		line += "; " + ledger.Several(others, "other run", "other runs") + " in progress"
+		line += "; " + spell.Several(others, "other run", "other runs") + " in progress"
 	}
 	x.options.Status(line)
 }

@@ -3,7 +3,7 @@ package explain
 import (
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/diagnose"
 )
 
@@ -32,10 +32,10 @@ func (x recordLoss) records() int { return x.lost + x.skipped }
 func (x recordLoss) String() string {
 	var clauses []string
 	if x.lost > 0 {
-		clauses = append(clauses, "it loses "+ledger.Several(x.lost, "record", "records"))
+		clauses = append(clauses, "it loses "+spell.Several(x.lost, "record", "records"))
 	}
 	if x.skipped > 0 {
-		clauses = append(clauses, "its consumers skip "+ledger.Several(x.skipped, "record", "records"))
+		clauses = append(clauses, "its consumers skip "+spell.Several(x.skipped, "record", "records"))
 	}
 	return strings.Join(clauses, " and ")
 }

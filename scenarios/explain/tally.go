@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/wording"
 )
@@ -65,7 +65,7 @@ func (t *LeaderTally) Text() string {
 		list = append(list, fmt.Sprintf("%s (%d)", id, t.Properties[id]))
 	}
 	fmt.Fprintf(&b, "Put down to the design: %s in %s.\n",
-		ledger.Several(violations, "violation", "violations"), ledger.Several(t.Runs, "run", "runs"))
+		spell.Several(violations, "violation", "violations"), spell.Several(t.Runs, "run", "runs"))
 	if len(list) > 0 {
 		wording.WriteFolded(&b, "A pass says little about: ", strings.Join(list, ", "))
 	}
@@ -73,7 +73,7 @@ func (t *LeaderTally) Text() string {
 		b.WriteString("The leader followed the KIP's text, as we read it and with the options that it has declared.\n")
 		return b.String()
 	}
-	fmt.Fprintf(&b, "The leader broke a rule in %s.\n", ledger.Several(t.Nonconforming, "run", "runs"))
+	fmt.Fprintf(&b, "The leader broke a rule in %s.\n", spell.Several(t.Nonconforming, "run", "runs"))
 	wording.WriteFolded(&b, "  Example:   ", t.Example)
 	fmt.Fprintf(&b, "  Reproduce: %s\n", t.Reproduce)
 	return b.String()

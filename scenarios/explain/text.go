@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/wording"
@@ -38,7 +38,7 @@ func (x *Explanation) Text(verbose bool) string {
 // writeVerdict writes the last line. It says "known" only if the run shows the mechanism behind every failure.
 func (x *Explanation) writeVerdict(b *strings.Builder) {
 	findings := strings.Join(x.labels(), ", ") + " (see " + Pages(x.allFindings()) + ")"
-	count := fmt.Sprintf("%d of %s", x.Unconfirmed, ledger.Several(len(x.Failures), "failure", "failures"))
+	count := fmt.Sprintf("%d of %s", x.Unconfirmed, spell.Several(len(x.Failures), "failure", "failures"))
 	const isNew = "new: the run has a failure that no finding or limit of this revision excuses"
 	switch {
 	case !x.Known && x.Unconfirmed > 0:
@@ -108,7 +108,7 @@ func (f *Failure) write(b *strings.Builder, scenario bool) {
 	}
 	if len(f.Fixes) > 0 {
 		wording.WriteFolded(b, "  Fix:       ", fmt.Sprintf("%s, confirmed on %s of a scenario minimized to %s", strings.Join(f.Fixes, " and "),
-			ledger.Several(f.Schedules, "schedule", "schedules"), ledger.Several(f.Steps, "step", "steps")))
+			spell.Several(f.Schedules, "schedule", "schedules"), spell.Several(f.Steps, "step", "steps")))
 	}
 	for _, sentence := range f.incompleteFixes() {
 		wording.WriteFolded(b, "  Needs:     ", sentence)

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/report"
@@ -158,7 +158,7 @@ func (x *exploration) repeat(f *shortest) (*ExploreViolation, error) {
 // story is the comment at the head of a violation's file.
 func (x *exploration) story(p *runner.Problem, f *shortest) string {
 	bounds := func(departures, crashes int, and string) string {
-		return ledger.Several(departures, "reordering", "reorderings") + and + ledger.Several(crashes, "crash", "crashes")
+		return spell.Several(departures, "reordering", "reorderings") + and + spell.Several(crashes, "crash", "crashes")
 	}
 	return fmt.Sprintf("%s: %s.\nFound by exploring %s with up to %s. This run has %s.\n"+
 		"In the choose lines, #N counts turns from 0.", p.Property, p.Sentence, x.scenario.Name,

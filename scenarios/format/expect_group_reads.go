@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 )
 
 // GroupReadIs is how many records of a partition a group has read on its cluster that it had read before, on whichever
@@ -68,5 +68,5 @@ func (e GroupReadIs) Check(v View) error {
 	if e.AtMost {
 		what += fmt.Sprint(", above the bound of ", e.N)
 	}
-	return fmt.Errorf("%s has "+what, e.Client, ledger.Several(n, "record", "records"), e.TP)
+	return fmt.Errorf("%s has "+what, e.Client, spell.Several(n, "record", "records"), e.TP)
 }

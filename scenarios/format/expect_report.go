@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 )
 
 // ReportIs is that so many records, or transactions for TurnedRound and Hanging, stand under a heading of the loss report:
@@ -115,7 +116,7 @@ func (e ReportIs) Check(v View) error {
 		unit = "transaction"
 	}
 	listed := func() string {
-		return fmt.Sprintf("the loss report has %s of %v as %v", ledger.Several(n, unit, unit+"s"), e.TP, e.Heading)
+		return fmt.Sprintf("the loss report has %s of %v as %v", spell.Several(n, unit, unit+"s"), e.TP, e.Heading)
 	}
 	var others int64
 	var losses []string
@@ -133,5 +134,5 @@ func (e ReportIs) Check(v View) error {
 		losses = slices.Insert(losses, 0, listed())
 	}
 	return withCount(n+others, Mismatch{Kind: FoundOtherLosses}.Errorf("%s lost in all categories, above the bound of %d: %s",
-		ledger.Several(n+others, "record is", "records are"), e.N, joinLosses(losses)))
+		spell.Several(n+others, "record is", "records are"), e.N, joinLosses(losses)))
 }

@@ -3,7 +3,7 @@ package format
 import (
 	"fmt"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 )
 
 // ISRIs is that a partition has so many in-sync replicas:
@@ -25,5 +25,5 @@ func (c ISRIs) AppendText(dst []byte) []byte { return fmt.Appendf(dst, "isr %v=%
 // Met compares the number.
 func (c ISRIs) Met(v View) (string, bool) {
 	n, ok := v.ISR(c.TP)
-	return fmt.Sprintf("the ISR of %v has %s", c.TP, ledger.Several(n, "member", "members")), ok && n == c.N
+	return fmt.Sprintf("the ISR of %v has %s", c.TP, spell.Several(n, "member", "members")), ok && n == c.N
 }

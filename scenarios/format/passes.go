@@ -3,7 +3,7 @@ package format
 import (
 	"fmt"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 )
 
 // PassesAre is that so many passes of mirror-wide work over the topics of a mirror, or more, are done: the source was asked for
@@ -59,7 +59,7 @@ func (e askedIs) Check(v View) error {
 	case done == 0:
 		return absent.Errorf("mirror %v has not completed a metadata sync", e.Mirror)
 	case int64(asked) != e.N:
-		requests := ledger.Several(asked, "request", "requests")
+		requests := spell.Several(asked, "request", "requests")
 		return fmt.Errorf("the last metadata sync of mirror %v sent %s to the controller", e.Mirror, requests)
 	}
 	return nil

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 )
 
 // ReadIs is that a consumer has read at least so many records, over all partitions:
@@ -40,7 +40,7 @@ func (c ReadIs) AppendText(dst []byte) []byte { return fmt.Appendf(dst, "read %s
 // Met compares the number. More than asked for meets it: answers carry several records.
 func (c ReadIs) Met(v View) (string, bool) {
 	n := v.Read(c.Client)
-	return fmt.Sprintf("%s has read %s", c.Client, ledger.Several(n, "record", "records")), n >= c.N
+	return fmt.Sprintf("%s has read %s", c.Client, spell.Several(n, "record", "records")), n >= c.N
 }
 
 // ReadsAre is that a consumer has read exactly so many records, over all partitions:
@@ -61,7 +61,7 @@ func (e ReadsAre) AppendText(dst []byte) []byte {
 // Check compares the number.
 func (e ReadsAre) Check(v View) error {
 	if n := v.Read(e.Client); n != e.N {
-		return fmt.Errorf("%s has read %s", e.Client, ledger.Several(n, "record", "records"))
+		return fmt.Errorf("%s has read %s", e.Client, spell.Several(n, "record", "records"))
 	}
 	return nil
 }

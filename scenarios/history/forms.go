@@ -12,7 +12,7 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -299,7 +299,7 @@ func takePartition(raw jsontext.Value, n *names, mustExist bool) (int64, *refusa
 	case had == 0:
 		return 0, refuse("the partition's topic has not been created", "a topic-created before it")
 	case err != nil || int64(i) >= had:
-		message := fmt.Sprintf("the topic has had %s so far", ledger.Several(had, "partition", "partitions"))
+		message := fmt.Sprintf("the topic has had %s so far", spell.Several(had, "partition", "partitions"))
 		return 0, refuse(message, fmt.Sprintf("an index from 0 to %d", had-1))
 	}
 	return int64(id.Partition{Topic: t, Index: uint16(i)}.Word()), nil

@@ -15,6 +15,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
@@ -347,7 +348,7 @@ func (r *Reader) end() (Line, *format.SyntaxError) {
 	}
 	if uint64(v) != r.events {
 		verb := english.PluralWord(int(r.events), "is", "are")
-		wrong := refuse(fmt.Sprintf("there %s %s before it", verb, ledger.Several(r.events, "event", "events")), fmt.Sprint(r.events))
+		wrong := refuse(fmt.Sprintf("there %s %s before it", verb, spell.Several(r.events, "event", "events")), fmt.Sprint(r.events))
 		return Line{}, fieldError(endKind, "events", raw, wrong)
 	}
 	if raw := r.line.take("assertion"); raw != nil {

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
@@ -71,7 +71,7 @@ func (f *failure) String() string {
 	case shorter(m.scenario, f.scenario):
 		f.print(&b, m.scenario, m.heading, false)
 	default:
-		fmt.Fprintf(&b, "%s: %s, in that file.", m.heading, ledger.Several(len(m.scenario.Steps), "step", "steps"))
+		fmt.Fprintf(&b, "%s: %s, in that file.", m.heading, spell.Several(len(m.scenario.Steps), "step", "steps"))
 	}
 	return b.String()
 }

@@ -1,7 +1,7 @@
 package mirrortest
 
 import (
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/internal/mutate"
 	"mirrorsim/sim/choice"
@@ -84,7 +84,7 @@ func (z *fuzzer) trialOf(t TB, number uint64, input []byte) *trial {
 	must(t, err)
 	x.command, x.propertiesOnly = "", true
 	if len(edits) > 0 {
-		x.label += " after " + ledger.Several(len(edits), "edit", "edits")
+		x.label += " after " + spell.Several(len(edits), "edit", "edits")
 	}
 	return x
 }

@@ -5,7 +5,7 @@ import (
 	"context"
 	"fmt"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
@@ -137,7 +137,7 @@ func (s *scenarioTest) tryWrongLines(t TB) {
 // only have an undecided property, which is logged.
 func (s *scenarioTest) refuseInconclusive(t TB, d *verdict.Decision) {
 	t.Helper()
-	warnings := ledger.Several(len(d.Warnings), "warning", "warnings")
+	warnings := spell.Several(len(d.Warnings), "warning", "warnings")
 	switch {
 	case len(d.Warnings) > 0 && s.isExempt():
 		t.Fatalf("inconclusive: %s in strict mode", warnings)

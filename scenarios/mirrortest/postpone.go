@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/internal/fuzzrun"
 )
@@ -71,7 +71,7 @@ func (z *fuzzer) checkPostponed(f *testing.F, run *fuzzrun.Run) {
 		return
 	}
 	_, _ = fmt.Fprintf(announcements, "mirrortest: checking %s that took too long for the fuzzer\n", // only to explain the wait
-		ledger.Several(len(records), "input", "inputs"))
+		spell.Several(len(records), "input", "inputs"))
 	var failing *fuzzInput // stays set if its check ends the test
 	defer func() {
 		if failing != nil {

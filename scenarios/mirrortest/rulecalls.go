@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/protocol"
 )
 
@@ -100,7 +100,7 @@ func (c ruleCalls) describe(rules []string) string {
 			epoch, truncating = "LastMirroredEpoch", fmt.Sprintf(" Default was below the log end in %d.", len(below))
 		}
 		lines = append(lines, fmt.Sprintf("%s: %s with Default %s, %s %s, log end %s.%s The result differed from Default in %d.",
-			rule, ledger.Several(len(calls), "call", "calls"),
+			rule, spell.Several(len(calls), "call", "calls"),
 			calls.span(func(x ruleCall) int64 { return x.standard }),
 			epoch, calls.span(func(x ruleCall) int64 { return int64(x.epoch) }),
 			calls.span(func(x ruleCall) int64 { return x.logEnd }),

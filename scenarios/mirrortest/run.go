@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/findings"
@@ -143,7 +143,7 @@ func logText(t TB, text string) {
 func (c *config) logCaveats(t TB, caveats *diagnose.Caveats) {
 	t.Helper()
 	for _, name := range slices.Sorted(maps.Keys(c.known)) {
-		t.Logf("%s: %s", name, ledger.Several(c.known[name], "run", "runs"))
+		t.Logf("%s: %s", name, spell.Several(c.known[name], "run", "runs"))
 	}
 	for _, line := range caveats.PropertyLines() {
 		t.Logf("%s", line)

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/internal/fuzzrun"
 )
 
@@ -34,7 +34,7 @@ func reportSkips(f *testing.F, run *fuzzrun.Run) {
 }
 
 func shareOf(skips fuzzrun.Skips) string {
-	return fmt.Sprintf("%d of %s", len(skips.Skipped), ledger.Several(skips.Inputs, "input", "inputs"))
+	return fmt.Sprintf("%d of %s", len(skips.Skipped), spell.Several(skips.Inputs, "input", "inputs"))
 }
 
 // describeSkips lists distinct reasons, each with the command for one input that has it.

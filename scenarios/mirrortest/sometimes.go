@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/runner"
@@ -101,13 +101,13 @@ func (s *sightings) add(matches []int) {
 // conclude logs the matches of each option, and stops the test if one has none.
 func (s *sightings) conclude(t TB) {
 	t.Helper()
-	runs := ledger.Several(s.runs, "run", "runs")
+	runs := spell.Several(s.runs, "run", "runs")
 	var unmet []string
 	for _, r := range s.required {
 		if r.events == 0 {
 			unmet = append(unmet, r.label())
 		} else {
-			t.Logf("%s matched %s in %d of %s", r.label(), ledger.Several(r.events, "event", "events"), r.runs, runs)
+			t.Logf("%s matched %s in %d of %s", r.label(), spell.Several(r.events, "event", "events"), r.runs, runs)
 		}
 	}
 	if len(unmet) > 0 {

@@ -1,7 +1,7 @@
 package report
 
 import (
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 )
 
 // budget admits the optional parts of a report while there is room.
@@ -36,5 +36,5 @@ func (b *budget) leftOut() string {
 	if b.refused == 0 {
 		return ""
 	}
-	return "--verbose has " + ledger.Several(b.refused, "more problem or note", "more problems or notes") + ".\n"
+	return "--verbose has " + spell.Several(b.refused, "more problem or note", "more problems or notes") + ".\n"
 }

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/linearize"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -174,7 +175,7 @@ func (r *CheckedHistory) warnings() []string {
 		skipped += u.Events
 	}
 	if skipped > 0 {
-		list = append(list, fmt.Sprintf("the checkers did not see %s of unknown kind", ledger.Several(skipped, "event", "events")))
+		list = append(list, fmt.Sprintf("the checkers did not see %s of unknown kind", spell.Several(skipped, "event", "events")))
 	}
 	if r.countsOnly {
 		list = append(list, "the history only counts its transaction and group records, so the coordinators' logs were not checked")

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/explain"
@@ -52,7 +52,7 @@ func (p *Printer) OtherRuns(d *verdict.Decision, described *verdict.Run) (text s
 		case x.Wrong != "":
 			text += p.WrongLine(x) + "\n"
 		case x != described:
-			text += wording.Folded("", "Another failure, in "+ledger.Several(len(same), "run", "runs")+": "+x.Problem)
+			text += wording.Folded("", "Another failure, in "+spell.Several(len(same), "run", "runs")+": "+x.Problem)
 			text += "  Reproduce: " + x.Command + "\n"
 		case d.Runs > 1:
 			text += frequency(same, d.Runs)

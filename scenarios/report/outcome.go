@@ -10,8 +10,8 @@ import (
 	"github.com/dustin/go-humanize/english"
 
 	"mirrorsim/checkers"
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/problems"
 	"mirrorsim/scenarios/diagnose/result"
@@ -305,7 +305,7 @@ func (o *outcome) counts() string {
 		count[v.Status]++
 	}
 	count[property.NotExercised] = len(caveatsOf(o.verdicts).NotExercised)
-	parts := []string{ledger.Several(count[property.Holds], "property holds", "properties hold")}
+	parts := []string{spell.Several(count[property.Holds], "property holds", "properties hold")}
 	for status, label := range [...]string{property.Violated: "violated", property.NotPromised: "outside the fault model",
 		property.NotExercised: "not exercised", property.Unknown: "undecided"} {
 		if n := count[property.Status(status)]; n > 0 && label != "" {
@@ -313,7 +313,7 @@ func (o *outcome) counts() string {
 		}
 	}
 	if o.warnings > 0 {
-		parts = append(parts, ledger.Several(o.warnings, "warning", "warnings"))
+		parts = append(parts, spell.Several(o.warnings, "warning", "warnings"))
 	}
 	if count[property.Violated] > 0 {
 		parts[0] = o.harm().String() + "; " + parts[0]

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -201,7 +201,7 @@ func (o *Outline) write(r *outlineRow) {
 		text += narrate.Span(r.first, r.last) + r.after
 	}
 	if r.times > 1 {
-		text += " (" + ledger.Several(r.times, "time", "times") + ")"
+		text += " (" + spell.Several(r.times, "time", "times") + ")"
 	}
 	fmt.Fprintf(&o.b, "  %8s  %-7s %s\n", at, r.who, strings.TrimSpace(narrate.List(r.about)+" "+text))
 }

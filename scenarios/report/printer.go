@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/result"
@@ -116,13 +116,13 @@ func (p *Printer) HistoryText(r *CheckedHistory) string {
 		}
 	}
 	for _, u := range r.Unknown {
-		o.notes = append(o.notes, fmt.Sprintf("SKIPPED %s of unknown kind %s", ledger.Several(u.Events, "event", "events"), u.Kind))
+		o.notes = append(o.notes, fmt.Sprintf("SKIPPED %s of unknown kind %s", spell.Several(u.Events, "event", "events"), u.Kind))
 	}
 	return o.text(p.Verbose, p.MaxLines)
 }
 
 func totals(events uint64, elapsed id.Duration) string {
-	return ledger.Several(events, "event", "events") + " in " + narrate.Time(elapsed)
+	return spell.Several(events, "event", "events") + " in " + narrate.Time(elapsed)
 }
 
 func skippedTime(d id.Duration) string {

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
@@ -63,7 +63,7 @@ func writeLosses(b *strings.Builder, r *runner.Result) {
 // roughly spells a duration to a tenth of a second at most, so that partitions with nearly the same one are told together.
 func roughly(d id.Duration) string {
 	if d >= id.Minute {
-		return ledger.SpellAge(d)
+		return spell.Age(d)
 	}
 	return fmt.Sprintf("%.1fs", float64(d)/float64(id.Second))
 }

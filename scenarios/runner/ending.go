@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/narrate"
 )
@@ -25,7 +25,7 @@ func (s *runState) noteEarlyEnd() {
 	case s.failed():
 		s.cutShort("a model assertion failed")
 	case s.At.Phase == Finished && left > 0 && len(s.Result.Failures) > 0 && !s.Result.Stopped:
-		s.cutShort("a step did not finish; " + ledger.Several(left, "later step", "later steps") + " did not run")
+		s.cutShort("a step did not finish; " + spell.Several(left, "later step", "later steps") + " did not run")
 	}
 }
 

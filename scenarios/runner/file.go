@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/textfile"
 )
@@ -162,7 +162,7 @@ func (r *fileReader) readHashes() error {
 		}
 	}
 	if found != int(want) {
-		miscounted.Message = ledger.Several(found, "hash follows", "hashes follow")
+		miscounted.Message = spell.Several(found, "hash follows", "hashes follow")
 		miscounted.Want = []string{fmt.Sprint(eventsWord, " ", found)}
 		return miscounted
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"maps"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -165,6 +165,6 @@ func (r *performer) asked(step int, client id.Node, n int) done {
 		if wasDown {
 			return v.Names.Node(client) + " was down when the step began", complete
 		}
-		return fmt.Sprintf("%s is still waiting for %s", v.Names.Node(client), ledger.Several(left, "response", "responses")), complete
+		return fmt.Sprintf("%s is still waiting for %s", v.Names.Node(client), spell.Several(left, "response", "responses")), complete
 	}}
 }

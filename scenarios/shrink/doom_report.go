@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
@@ -146,7 +146,7 @@ func drawn(c choice.Deviation, n *id.Names) string {
 func (r *DoomReport) conclude() (list []string) {
 	if r.StoppedEarly {
 		return []string{fmt.Sprintf("The search stopped early, with %s measured. The point of no return is unknown.",
-			ledger.Several(len(r.Measured), "moment", "moments"))}
+			spell.Several(len(r.Measured), "moment", "moments"))}
 	}
 	switch {
 	case r.LastSafe != nil:
@@ -213,7 +213,7 @@ func (r *DoomReport) keeps() string {
 		faults = "skips"
 	}
 	return fmt.Sprintf("The run was forked %s at each moment below. A fork gets a new random schedule and %s the remaining faults. "+
-		"N+M marks a moment that was measured twice.", ledger.Several(r.Each, "time", "times"), faults)
+		"N+M marks a moment that was measured twice.", spell.Several(r.Each, "time", "times"), faults)
 }
 
 // barWidth is how many characters the bar of a moment has of which all continuations fail.

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -326,7 +326,7 @@ func (x *Shrunk) story(found string, lead runner.Problem) string {
 	if found != "" {
 		text += "Found by: " + found + "\n"
 	}
-	return text + fmt.Sprintf("Shrunk in %s from %v to %v.", ledger.Several(x.Runs, "run", "runs"), x.Before, x.After)
+	return text + fmt.Sprintf("Shrunk in %s from %v to %v.", spell.Several(x.Runs, "run", "runs"), x.Before, x.After)
 }
 
 // headline leaves out the lines of p that quote a leader under test. They differ between processes.
@@ -339,7 +339,7 @@ func headline(p runner.Problem) runner.Problem {
 
 // String is the size in words.
 func (s Size) String() string {
-	steps := ledger.Several(s.Steps, "step", "steps")
-	perturbations := ledger.Several(s.Deviations, "perturbation", "perturbations")
+	steps := spell.Several(s.Steps, "step", "steps")
+	perturbations := spell.Several(s.Deviations, "perturbation", "perturbations")
 	return fmt.Sprintf("%s and %s", steps, perturbations)
 }

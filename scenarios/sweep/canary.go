@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
@@ -111,5 +111,5 @@ func (c *SweepCanary) caught(verbose bool) string {
 // missed says why a sweep without its canary proves nothing.
 func (c *SweepCanary) missed() string {
 	return fmt.Sprintf("the canary was not found: %s is a planted bug, but the first %s did not catch it",
-		c.Change, ledger.Several(c.Tried, "seed", "seeds"))
+		c.Change, spell.Several(c.Tried, "seed", "seeds"))
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/wording"
 )
@@ -242,7 +242,7 @@ func (r *DesignComparison) Text() string {
 	r.writeTable(&b, true)
 	for _, c := range r.Columns {
 		for _, x := range c.shown(r.Kind) {
-			runs := ledger.Several(x.Violated, "run", "runs")
+			runs := spell.Several(x.Violated, "run", "runs")
 			fmt.Fprintf(&b, "\n%s violates %s in %s, first with seed %d (%v):\n", c.Name, x.ID, runs, *x.Seed, x.Harm)
 			wording.WriteFolded(&b, "  ", x.Sentence)
 			fmt.Fprintf(&b, "  %s\n", x.Reproduce)
@@ -282,7 +282,7 @@ func (r *DesignComparison) Markdown() string {
 	b.WriteString("\n" + r.legend() + "\n")
 	for _, c := range r.Columns {
 		for _, x := range c.shown(r.Kind) {
-			runs := ledger.Several(x.Violated, "run", "runs")
+			runs := spell.Several(x.Violated, "run", "runs")
 			fmt.Fprintf(&b, "- %s violates `%s` in %s, first with seed %d (%v): %s  \n  `%s`\n",
 				c.Name, x.ID, runs, *x.Seed, x.Harm, x.Sentence, x.Reproduce)
 		}

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
@@ -57,7 +57,7 @@ func (f SweepFinding) fixedUpstream() bool {
 
 // counted returns the name of a confirmed finding, with its number of runs and its status.
 func (f SweepFinding) counted() string {
-	details := ledger.Several(f.Runs, "run", "runs")
+	details := spell.Several(f.Runs, "run", "runs")
 	switch {
 	case f.Limit:
 		details += ", a limit of hardened"
@@ -112,7 +112,7 @@ func (r *SweepReport) findingsText() string {
 		if f.SameFix {
 			label = "UNCONFIRMED "
 		}
-		wording.WriteFolded(&b, label, fmt.Sprintf("in %s: %v", ledger.Several(f.Runs, "run", "runs"), f.Finding))
+		wording.WriteFolded(&b, label, fmt.Sprintf("in %s: %v", spell.Several(f.Runs, "run", "runs"), f.Finding))
 		fmt.Fprintf(&b, "  Explain: %s\n", cmp.Or(f.Explain, fmt.Sprint("in Go, with seed ", f.Seed)))
 	}
 	return b.String()
@@ -131,7 +131,7 @@ func (r *SweepReport) findingsSummary() string {
 	byRuns := func(a, b SweepFinding) int { return b.Runs - a.Runs }
 	for _, f := range slices.SortedStableFunc(slices.Values(r.Findings), byRuns) {
 		if f.SameFix {
-			runs := ledger.Several(f.Runs, "run", "runs")
+			runs := spell.Several(f.Runs, "run", "runs")
 			unconfirmed = append(unconfirmed, fmt.Sprintf("%s in %s%s", f.Label(), runs, r.example(f.Seed)))
 		} else if len(commonest) < shownFindings {
 			commonest = append(commonest, f.counted())
@@ -139,7 +139,7 @@ func (r *SweepReport) findingsSummary() string {
 	}
 	var lead strings.Builder
 	wording.WriteFolded(&lead, "", fmt.Sprintf("Under %s, %d of %s broke a guarantee through %s.",
-		r.subject(), r.Known, ledger.Several(r.Runs, "seed", "seeds"), r.knownCauses()))
+		r.subject(), r.Known, spell.Several(r.Runs, "seed", "seeds"), r.knownCauses()))
 	text := lead.String() + labelled("Commonest: ", commonest)
 	if worst := r.Findings[0]; !worst.SameFix {
 		text += fmt.Sprintf("Worst: %v\n", worst.Finding)
@@ -160,7 +160,7 @@ func (r *SweepReport) openFlawsLine() string {
 // newFailuresLine says whether the sweep found anything besides the known flaws.
 func (r *SweepReport) newFailuresLine() string {
 	if r.Violated > 0 {
-		return ledger.Several(r.Violated, "seed has", "seeds have") + " a new failure, which is shown above.\n"
+		return spell.Several(r.Violated, "seed has", "seeds have") + " a new failure, which is shown above.\n"
 	}
 	text := "No failure was new"
 	if r.hasUnconfirmed() {

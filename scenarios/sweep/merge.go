@@ -11,7 +11,7 @@ import (
 
 	"github.com/dustin/go-humanize/english"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/textfile"
 )
@@ -89,7 +89,7 @@ func (r *SweepReport) settings() []string {
 	}
 	return []string{
 		r.origin(),
-		ledger.Several(r.Shard.stride(), "shard", "shards"),
+		spell.Several(r.Shard.stride(), "shard", "shards"),
 		"--protocol " + protocolsText(r.Protocols),
 		"--faults " + r.Faults,
 		fmt.Sprint("--seed-start ", r.SeedStart),

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/faults"
 	"mirrorsim/model/coordinator"
 	"mirrorsim/model/point"
@@ -161,7 +161,7 @@ func (s *SweepReach) short(runs int) (list []string) {
 	for _, h := range s.Hits {
 		if h.Count*mustHitRuns < h.Want*runs {
 			list = append(list, fmt.Sprintf("%s %s was hit %s in %s, want at least %d", s.ID, h.Name,
-				ledger.Several(h.Count, "time", "times"), ledger.Several(runs, "run", "runs"),
+				spell.Several(h.Count, "time", "times"), spell.Several(runs, "run", "runs"),
 				(h.Want*runs+mustHitRuns-1)/mustHitRuns))
 		}
 	}

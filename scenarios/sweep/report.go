@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/internal/narrate"
@@ -314,10 +314,10 @@ func (r *SweepReport) finish(interrupted bool) {
 // conclude derives the verdicts from the counts. It may be called again after more runs were added.
 func (r *SweepReport) conclude(stopped bool) {
 	r.StoppedEarly, r.Short = stopped, []string{}
-	done := ledger.Several(r.Runs, "run", "runs")
+	done := spell.Several(r.Runs, "run", "runs")
 	want := r.Shard.share(r.Count)
 	if want > 0 {
-		done = fmt.Sprintf("%d of %s", r.Runs, ledger.Several(want, "run", "runs"))
+		done = fmt.Sprintf("%d of %s", r.Runs, spell.Several(want, "run", "runs"))
 	}
 	if stopped || r.Runs < want && r.DurationSeconds == 0 {
 		r.Short = append(r.Short, "the sweep was stopped after "+done)
@@ -370,7 +370,7 @@ func (r *SweepReport) coverageGaps() (gaps []string) {
 	for _, p := range r.Properties {
 		optional := slices.ContainsFunc(property.Properties(), func(x property.Property) bool { return x.ID == p.ID && (x.Sampled || x.Beside) })
 		if p.Occasions == 0 && !optional {
-			gaps = append(gaps, fmt.Sprintf("%s was not exercised in %s", p.ID, ledger.Several(r.Runs, "run", "runs")))
+			gaps = append(gaps, fmt.Sprintf("%s was not exercised in %s", p.ID, spell.Several(r.Runs, "run", "runs")))
 		}
 	}
 	for _, c := range r.Coverage {

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/runner"
@@ -144,7 +144,7 @@ func (r *SweepReport) summary() string {
 }
 
 func (r *SweepReport) counts() string {
-	text := fmt.Sprintf("%s, %d passed, %d failed", ledger.Several(r.Runs, "run", "runs"), r.Holds, r.Violated)
+	text := fmt.Sprintf("%s, %d passed, %d failed", spell.Several(r.Runs, "run", "runs"), r.Holds, r.Violated)
 	if r.AllowKnown {
 		known := "known findings"
 		if r.LeaderTally != nil {
@@ -153,11 +153,11 @@ func (r *SweepReport) counts() string {
 		if r.hasUnconfirmed() {
 			known += " (" + r.unconfirmedCount() + " unconfirmed)"
 		}
-		text = fmt.Sprintf("%s, %d passed, %d with only %s, %d with new failures", ledger.Several(r.Runs, "run", "runs"),
+		text = fmt.Sprintf("%s, %d passed, %d with only %s, %d with new failures", spell.Several(r.Runs, "run", "runs"),
 			r.Holds, r.Known, known, r.Violated)
 	}
 	if len(r.Failures) > 0 {
-		text += " in " + ledger.Several(len(r.Failures), "group", "groups")
+		text += " in " + spell.Several(len(r.Failures), "group", "groups")
 	}
 	if r.Unknown > 0 {
 		text += fmt.Sprintf(", %d inconclusive", r.Unknown)
@@ -245,8 +245,8 @@ func (r *SweepReport) hiddenGroups(list []*SweepFailure) string {
 			unminimized++
 		}
 	}
-	groups := ledger.Several(len(list), "more group", "more groups")
-	text := fmt.Sprintf("Not shown: %s with %s", groups, ledger.Several(runs, "run", "runs"))
+	groups := spell.Several(len(list), "more group", "more groups")
+	text := fmt.Sprintf("Not shown: %s with %s", groups, spell.Several(runs, "run", "runs"))
 	if unminimized > 0 {
 		text += fmt.Sprintf(" (%d not minimized)", unminimized)
 	}
@@ -265,7 +265,7 @@ func (f *SweepFailure) text(seeds string, verbose bool) string {
 	if f.New != "" {
 		label = "NEW: " + label
 	}
-	fmt.Fprintf(&b, "%s in %s (group %s, %s)\n", label, ledger.Several(f.Runs, "run", "runs"), cmp.Or(f.ID, f.Group), f.minimization())
+	fmt.Fprintf(&b, "%s in %s (group %s, %s)\n", label, spell.Several(f.Runs, "run", "runs"), cmp.Or(f.ID, f.Group), f.minimization())
 	for _, p := range property.Properties() {
 		if p.ID == f.Property {
 			wording.WriteFolded(&b, "  Property:  ", p.Doc)
@@ -304,7 +304,7 @@ func (f *SweepFailure) minimization() string {
 	if f.Shrunk == "" {
 		return strings.TrimSuffix("not minimized: "+f.NotShrunk, ": ")
 	}
-	text := "minimized to " + ledger.Several(f.ShrunkTo.Steps, "step", "steps")
+	text := "minimized to " + spell.Several(f.ShrunkTo.Steps, "step", "steps")
 	if f.ShrunkPartly {
 		return "partly " + text
 	}
@@ -360,7 +360,7 @@ func (r *SweepReport) otherProperties(verbose bool) string {
 	if r.Runs == 0 {
 		return ""
 	}
-	inRuns := func(id string, n int) string { return id + " (" + ledger.Several(n, "run", "runs") + ")" }
+	inRuns := func(id string, n int) string { return id + " (" + spell.Several(n, "run", "runs") + ")" }
 	var held, violated int
 	var excused, rarest, unexercised []string
 	undecided := r.undecidedProperties()
@@ -434,7 +434,7 @@ func (r *SweepReport) blindShare() string {
 func propertyCounts(held, violated, undecided, unexercised int) string {
 	text := "No property was violated."
 	if violated > 0 {
-		text = ledger.Several(violated, "property was", "properties were") + " violated."
+		text = spell.Several(violated, "property was", "properties were") + " violated."
 	}
 	text += fmt.Sprintf(" Properties that held: %d.", held)
 	if undecided > 0 {

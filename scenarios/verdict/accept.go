@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 )
@@ -102,5 +102,5 @@ func (a *Acceptance) String() string {
 	case changes.Len() > 0:
 		heading = "To accept this, make the changes below, and end the file with the lines after them"
 	}
-	return fmt.Sprintf("%s (tried in %s):\n%s%s", heading, ledger.Several(a.Runs, "run", "runs"), &changes, &additions)
+	return fmt.Sprintf("%s (tried in %s):\n%s%s", heading, spell.Several(a.Runs, "run", "runs"), &changes, &additions)
 }

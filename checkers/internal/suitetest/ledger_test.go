@@ -9,6 +9,7 @@ import (
 	. "mirrorsim/checkers/internal/checks/checktest"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/liveness"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -34,7 +35,7 @@ func TestQueriesAfterF1(t *testing.T) {
 	s := l.Log(A1, T0)
 	var strip string
 	for _, b := range s.Batches() {
-		strip += " " + ledger.Spell(b)
+		strip += " " + spell.Batch(b)
 	}
 	const batches = " offset 0 (leader epoch 0) offset 1 (leader epoch 0) offset 2 (leader epoch 0)" +
 		" offset 3 (leader epoch 1, reset marker) offset 4 (leader epoch 1)"

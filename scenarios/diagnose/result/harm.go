@@ -1,8 +1,8 @@
 package result
 
 import (
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/wording"
 )
@@ -60,7 +60,7 @@ func (t *Table) harmCounts() (counts []string) {
 	}
 	add := func(n int, singular, plural string) {
 		if n > 0 {
-			counts = append(counts, ledger.Several(n, singular, plural))
+			counts = append(counts, spell.Several(n, singular, plural))
 		}
 	}
 	add(lost, "lost record", "lost records")

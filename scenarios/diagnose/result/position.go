@@ -3,7 +3,7 @@ package result
 import (
 	"slices"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
@@ -59,7 +59,7 @@ func IsNoRunbook(t *Table) bool {
 
 // Ending says how a run ended, if it was cut short or left steps without a response. It returns "" otherwise.
 func Ending(cutShort string, unanswered int) string {
-	open := ledger.Several(unanswered, "step", "steps") + " had no response yet"
+	open := spell.Several(unanswered, "step", "steps") + " had no response yet"
 	switch {
 	case unanswered == 0:
 		return cutShort

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -57,7 +58,7 @@ func (b *builder) addProcessors() {
 		)
 		if r.Undecided > 0 {
 			b.Notes = append(b.Notes, fmt.Sprintf("Not known for %s: %s, because the outcome of a commit is unknown.",
-				row.Name, ledger.Several(r.Undecided, "input", "inputs")))
+				row.Name, spell.Several(r.Undecided, "input", "inputs")))
 		}
 		if r.Unreadable != "" {
 			b.Notes = append(b.Notes, "Not known for "+row.Name+": "+r.Unreadable+".")
@@ -93,7 +94,7 @@ func (b *builder) explain(r *ledger.ProcessorReport, faults []ledger.ProcessFaul
 	var paragraphs []Paragraph
 	for _, same := range lists.Group(all, func(x, y explained) bool { return x.cause == y.cause }) {
 		topics := wording.Few(same, func(x explained) string { return x.topic })
-		p := b.paragraphOf(fmt.Sprintf(headline, app, ledger.Several(len(same), unit, unit+"s"), topics), same[0].cause)
+		p := b.paragraphOf(fmt.Sprintf(headline, app, spell.Several(len(same), unit, unit+"s"), topics), same[0].cause)
 		p.OfProcessor = true
 		paragraphs = append(paragraphs, p)
 	}

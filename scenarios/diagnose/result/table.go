@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
@@ -228,4 +229,4 @@ func notes(names *id.Names, reports []ledger.LossReport) (lines []string) {
 	return lines
 }
 
-func records(n int) string { return ledger.Several(n, "record", "records") }
+func records(n int) string { return spell.Several(n, "record", "records") }

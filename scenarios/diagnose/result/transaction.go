@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/internal/narrate"
@@ -64,7 +65,7 @@ func partialNote(list []Transaction) string {
 		readable = append(readable, x.Readable...)
 	}
 	return fmt.Sprintf("Readable in part on %s: %s of %s. A read_committed consumer gets %s, but not %s.",
-		wording.Few(readable, clusterOfPiece), ledger.Several(len(list), "transaction", "transactions"), wording.Few(list, clientOf),
+		wording.Few(readable, clusterOfPiece), spell.Several(len(list), "transaction", "transactions"), wording.Few(list, clientOf),
 		describePieces(readable), describeMissing(list))
 }
 

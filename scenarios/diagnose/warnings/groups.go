@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -172,7 +172,7 @@ func (g *groups) check() {
 	for _, x := range g.resets {
 		g.warn.harm(DefaultReset, x.step.Line, x.step.String(),
 			plain("had no usable committed offset, and reset to earliest by default; Java's default is latest, which would have skipped "+
-				ledger.Several(x.unread, "record", "records"),
+				spell.Several(x.unread, "record", "records"),
 				"add your consumer's auto.offset.reset, as reset=latest or reset=earliest"))
 	}
 	g.endMembers(func(member) bool { return true })

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/layout"
@@ -120,7 +121,7 @@ func (ex *expectations) vacuousLossBound(e format.ReportIs) (vacuous bool, why, 
 	if written == 0 {
 		return true, "no record has been written to " + e.TP.String(), "put `produce` before it"
 	}
-	return written <= e.N, fmt.Sprintf("the scenario writes only %s there", ledger.Several(written, "record", "records")),
+	return written <= e.N, fmt.Sprintf("the scenario writes only %s there", spell.Several(written, "record", "records")),
 		"lower the bound, or produce more"
 }
 

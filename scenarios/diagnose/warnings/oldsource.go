@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -92,7 +92,7 @@ func (g *groups) warnLeftBehind(members []member) {
 
 // describeMissed says what a group does not get. Of the records that its members miss, it has read some on another cluster.
 func describeMissed(missed, read int64, topics string) string {
-	records := fmt.Sprintf("the %s written to %s in production since", ledger.Several(missed, "record", "records"), topics)
+	records := fmt.Sprintf("the %s written to %s in production since", spell.Several(missed, "record", "records"), topics)
 	switch read {
 	case 0:
 		return "never gets " + records

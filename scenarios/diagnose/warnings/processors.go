@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/layout"
@@ -64,7 +65,7 @@ func (p *processors) checkExactlyOnce(e *format.Expect, report *ledger.Processor
 	allowed, _ := e.Do.(format.ExactlyOnce)
 	switch {
 	case report.Undecided > 0:
-		problem := "cannot judge " + ledger.Several(report.Undecided, "input", "inputs") + ", because the outcome of a commit is unknown"
+		problem := "cannot judge " + spell.Several(report.Undecided, "input", "inputs") + ", because the outcome of a commit is unknown"
 		p.warn.cannotFail(e, plain(problem, "let the processor finish, and keep its results until it has"))
 	case report.Inputs == 0 && report.Faults() == 0:
 		p.warn.cannotFail(e, detailed("checks nothing", "the processor has no input", "produce to its input topic"))

@@ -3,7 +3,7 @@ package warnings
 import (
 	"fmt"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
@@ -101,7 +101,7 @@ func (rp *repeats) repetitions() (all []repetition) {
 
 func (rp *repeats) warnOfDuplicates(x repeatsInTopic) {
 	rp.warn.harm(Duplicates, 0, x.topic.Cluster+"/"+x.topic.Topic, diagnosis{
-		symptom:    "has " + ledger.Several(x.total, "record", "records") + " twice, written before a failover and again after it",
+		symptom:    "has " + spell.Several(x.total, "record", "records") + " twice, written before a failover and again after it",
 		remedy:     "let the producer's writes finish before the failover",
 		acceptedBy: format.ReportIs{Heading: format.Duplicates, TP: x.topic, N: x.total, AtMost: true},
 		ruledOutBy: format.ReportIs{Heading: format.Duplicates, TP: x.topic, AtMost: true},
@@ -114,7 +114,7 @@ func (rp *repeats) warnOfRereading(x repeatsInTopic) {
 	offsets := lists.Map(x.unaccepted, func(at repetition) timeline.GroupOffset {
 		return timeline.GroupOffset{Group: x.group, Cluster: at.Cluster, Partition: at.Partition}
 	})
-	records := ledger.Several(x.total, "record", "records")
+	records := spell.Several(x.total, "record", "records")
 	d := diagnosis{
 		symptom:    fmt.Sprintf("makes %s read %s of %s/%s again", group, records, x.topic.Cluster, x.topic.Topic),
 		remedy:     result.WhyReadAgain(rp.run.timeline, offsets),

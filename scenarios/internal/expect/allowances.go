@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/lists"
 )
@@ -50,7 +51,7 @@ func (a allowances) isExceeded(i int) bool { return int64(len(a.records[i])) > a
 func (a allowances) exceeded() (texts []string) {
 	for i, x := range a.list {
 		if a.isExceeded(i) {
-			texts = append(texts, fmt.Sprintf("%s more than `%v` allows", ledger.Several(len(a.records[i]), "record is", "records are"), x))
+			texts = append(texts, fmt.Sprintf("%s more than `%v` allows", spell.Several(len(a.records[i]), "record is", "records are"), x))
 		}
 	}
 	return texts

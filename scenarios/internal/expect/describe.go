@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
 )
@@ -37,7 +38,7 @@ func (k Counter) describeRecords(report *ledger.LossReport, breaches []Breach) (
 	}
 	l := k.Run.Ledger()
 	for _, g := range lost {
-		losses = append(losses, fmt.Sprintf("%s of %s (%s) %s", ledger.Several(len(g.offsets), "record", "records"),
+		losses = append(losses, fmt.Sprintf("%s of %s (%s) %s", spell.Several(len(g.offsets), "record", "records"),
 			l.Where(l.Seek(report.Partition), g.cluster), narrate.Offsets(g.offsets), g.how))
 	}
 	return losses
@@ -53,7 +54,7 @@ func (k Counter) describeSkips(p id.Partition, breaches []Breach) (losses []stri
 	}
 	l := k.Run.Ledger()
 	for _, g := range skipped {
-		losses = append(losses, fmt.Sprintf("%s of %s %s (%s)", ledger.Several(len(g.offsets), "record", "records"),
+		losses = append(losses, fmt.Sprintf("%s of %s %s (%s)", spell.Several(len(g.offsets), "record", "records"),
 			l.Where(l.Seek(p), g.cluster), g.how, narrate.Offsets(g.offsets)))
 	}
 	return losses

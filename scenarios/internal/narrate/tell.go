@@ -3,7 +3,7 @@ package narrate
 import (
 	"fmt"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
@@ -39,7 +39,7 @@ func choose(condition bool, then, otherwise string) string {
 	return otherwise
 }
 
-func partitions(count int32) string { return ledger.Several(int(count), "partition", "partitions") }
+func partitions(count int32) string { return spell.Several(int(count), "partition", "partitions") }
 
 // Brokers returns the names of the brokers in s.
 func (t *Teller) Brokers(s id.Set) []string {

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 )
 
@@ -61,7 +61,7 @@ func Timestamp(d id.Duration) string {
 // Time formats a virtual time or a duration in at most ten characters, if it is below 100 days: 12.345s, 4m10s or 2d16h.
 func Time(d id.Duration) string {
 	if d >= id.Minute {
-		return ledger.SpellAge(d)
+		return spell.Age(d)
 	}
 	return InSeconds(int64(d)) + "s"
 }

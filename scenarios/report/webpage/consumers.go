@@ -3,7 +3,7 @@ package webpage
 import (
 	"fmt"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -95,7 +95,7 @@ func (t *trace) noteGroup(p *partition, c id.Cluster, x *consumer, before consum
 		}
 		x.Skips = append(x.Skips, change[offsetRange]{e.Index, offsetRange{From: resumed.First.Base, To: resumed.At}})
 		add(kindSkip, resumed.First.Base, fmt.Sprintf("%s %s %s resumed at offset %d and skipped %s, from offset %d on",
-			p.Name, who, x.Name, resumed.At, ledger.Several(now.Skipped-before.Skipped, "record", "records"), resumed.First.Base))
+			p.Name, who, x.Name, resumed.At, spell.Several(now.Skipped-before.Skipped, "record", "records"), resumed.First.Base))
 	}
 }
 

@@ -8,8 +8,8 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/checkers/internal/facts/depend"
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -73,7 +73,7 @@ func (x *cleanSwitch) checkComplete(f *Head, r *checks.Reporter) {
 		subject := f.subject(s).ComparedWith(x.source).On(checks.StandingBroker(l, f.Part, f.Cluster), checks.StandingBroker(l, f.Part, x.source))
 		class := checks.Derived(r, l, f.place(), x.index, f.place().Log(committed.Either(append(others, committed.Is(b))...)))
 		claim := fmt.Sprintf("the failover to %s began with no lag at offset %d and %s has %s",
-			f, x.end, checks.StandingReplica(l, f.Part, x.source), ledger.Contents(b))
+			f, x.end, checks.StandingReplica(l, f.Part, x.source), spell.Contents(b))
 		class.Violated(property.CleanSwitch,
 			f.violation(subject.Batch(b), x.index, claim, checks.StandingReplica(l, f.Part, f.Cluster)+" "+lacks))
 	}
@@ -123,7 +123,7 @@ func (x *cleanSwitch) failback(f fact, promoted at, r *checks.Reporter) {
 		subject := promoted.subject(symptom.NeedlessTruncation).ComparedWith(h.Cluster).On(h.Node).Batch(shared[i])
 		claim := fmt.Sprintf("the failover to %s began with no lag at offset %d", promoted, x.end)
 		contradiction := fmt.Sprintf("during failback broker %s truncated %s to offset %d and removed %s",
-			h.Ledger.Name(h.Node), h, t.To, ledger.Contents(shared[i]))
+			h.Ledger.Name(h.Node), h, t.To, spell.Contents(shared[i]))
 		v := h.violation(subject, x.index, claim, contradiction)
 		v.Harm, x.clean, x.stopped = property.NeedlessRecopy, false, false
 		class.Violated(property.CleanSwitch, v)

@@ -10,6 +10,7 @@ import (
 	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -146,11 +147,11 @@ func (x *exactCut) reportRemoved(f *Head, harm property.Harm, r *checks.Reporter
 			continue
 		}
 		subject := f.subject(symptom.NeedlessTruncation).ComparedWith(source.Cluster).On(g.by.Node).Batch(g.batch)
-		what, found := "removed "+ledger.Contents(g.batch), harm
+		what, found := "removed "+spell.Contents(g.batch), harm
 		if g.gap >= 0 { // no fetch goes back for it
 			subject, found = subject.Shows(symptom.KeptGap), property.DataLost
 			what = fmt.Sprintf("kept a gap at offset %d, where compaction had removed %s in favour of a record that is now truncated",
-				g.gap, ledger.Contents(g.batch))
+				g.gap, spell.Contents(g.batch))
 		}
 		claim := fmt.Sprintf("broker %s truncated %s to offset %d and %s", l.Name(g.by.Node), f, g.by.To, what)
 		v := f.violation(subject, g.by.Index, claim, fmt.Sprintf("the source %s still has that batch", source))

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -159,7 +160,7 @@ func (x *groupOffset) misplaced(f *offsetStored, log *ledger.Shadow) (s symptom.
 		if b := e.Batch; b.Base < f.Offset && b.LeaderEpoch == f.Epoch {
 			break
 		} else if b.Base < f.Offset && e.Now != nil { // a copied gap has the epoch before it
-			return symptom.CommitInOtherEpoch, "the preceding batch is at " + ledger.Contents(b)
+			return symptom.CommitInOtherEpoch, "the preceding batch is at " + spell.Contents(b)
 		}
 	}
 	return symptom.None, ""
@@ -228,7 +229,7 @@ func checkResumed(f *resumed, r *checks.Reporter) {
 	subject := f.subject(symptom.SkippedRecords).Client(f.Group).Batch(resumed.First).Counting(int(resumed.Skipped))
 	claim := fmt.Sprintf("group %s %s offset %d in %s", f.Ledger.Name(f.Group), action, resumed.At, f)
 	contradiction := fmt.Sprintf("it skipped %s that it never read, starting with %s",
-		ledger.Several(resumed.Skipped, "record", "records"), ledger.Contents(resumed.First))
+		spell.Several(resumed.Skipped, "record", "records"), spell.Contents(resumed.First))
 	if resumed.Withheld {
 		subject = subject.Shows(symptom.WithheldRecords)
 		contradiction += ", which was withheld from it as aborted and is now committed"

@@ -6,8 +6,10 @@ import (
 
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/internal/facts/depend"
+	"mirrorsim/checkers/internal/facts/states"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -85,7 +87,7 @@ func (x *legalState) history(entry entry) *entryHistory {
 
 func checkTransition(f *stateStored, r *checks.Reporter) {
 	from, to, names := f.From, f.Value.State, f.Ledger.Topology.Names
-	if r.Exercised(property.LegalState); from != to && (int(to) >= record.States || ledger.LegalFrom[to]&(1<<from) == 0) {
+	if r.Exercised(property.LegalState); from != to && (int(to) >= record.States || states.LegalFrom[to]&(1<<from) == 0) {
 		subject := f.subject(symptom.IllegalTransition).InState(to)
 		r.Violated(property.LegalState,
 			f.violation(subject, 0, fmt.Sprintf("%s: coordinator %s stored %s → %s for leader epoch %d", f, f.Ledger.Name(f.Node),
@@ -99,7 +101,7 @@ func checkMarkersCommitted(f *stateRequested, r *checks.Reporter) {
 		if r.Exercised(property.LegalState); log.HighWatermark <= b.Last && b.Origin.Node == f.Node && b.LeaderEpoch == f.Value.LeaderEpoch {
 			subject := f.subject(symptom.PrematureCommit).On(f.Node).Batch(b)
 			r.Violated(property.LegalState, f.violation(subject, b.Origin.Event, subject.Replica()+" asked to store STOPPED",
-				fmt.Sprintf("its %s is not committed: the high watermark is %d", ledger.Spell(b), log.HighWatermark)))
+				fmt.Sprintf("its %s is not committed: the high watermark is %d", spell.Batch(b), log.HighWatermark)))
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/record"
@@ -68,7 +69,7 @@ func (x *loweredOffsets) check(f *batchAppended, h *committed.History, r *checks
 			seen = append(seen, g.Group)
 			if (b.Committed < x.index || g.Origin == record.CommitLower) && limit < g.Offset && g.Offset <= x.end {
 				subject := f.subject(symptom.WrongCommit).On(f.Node).Client(g.Group.Client).Batch(f.Batch)
-				claim := subject.Replica() + " mirrored " + ledger.Spell(f.Batch) + " after a truncation"
+				claim := subject.Replica() + " mirrored " + spell.Batch(f.Batch) + " after a truncation"
 				contradiction := fmt.Sprintf("group %s still has offset %d from before it", f.Ledger.Name(g.Group.Client), g.Offset)
 				offsetCheck(r, f.at, g.Group.Client).Violated(property.GroupOffset, f.violation(subject, x.index, claim, contradiction))
 			}

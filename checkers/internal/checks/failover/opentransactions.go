@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -90,7 +91,7 @@ func (x *noOpenTransaction) dependenciesOf(f *Head, producerID int64) []depend.D
 
 func reportBlockedStop(f *stopBlocked, r *checks.Reporter) {
 	subject := f.subject(symptom.BlockedStop).On(f.Node)
-	transaction, why, since := "a transaction of producer "+ledger.Num(f.Producer), "", f.Index
+	transaction, why, since := "a transaction of producer "+spell.Num(f.Producer), "", f.Index
 	log := f.Part.Replicas[f.Node]
 	for i := range log.Open {
 		if t := &log.Open[i]; t.Producer() == f.Producer {

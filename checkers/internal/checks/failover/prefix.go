@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -79,7 +80,7 @@ func (x *mirrorPrefix) check(f *Head, source at, i int, r *checks.Reporter) bool
 	}
 	if problem != "" {
 		r.Violated(property.MirrorPrefix,
-			f.violation(subject, entry.Index, subject.Replica()+" "+cmp.Or(has, "has "+ledger.Contents(b)), problem))
+			f.violation(subject, entry.Index, subject.Replica()+" "+cmp.Or(has, "has "+spell.Contents(b)), problem))
 	}
 	return problem == ""
 }

@@ -6,8 +6,8 @@ import (
 
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/internal/facts/committed"
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -139,7 +139,7 @@ func (x *replicasAligned) checkWaited(f *Head, r *checks.Reporter) {
 		if n := holder(f.at, g.batch, f.ISR); n != id.None && !f.History.Holds(g.batch) && !f.sourceHas(g.batch) {
 			subject := f.subject(symptom.UntruncatedReplica).On(f.Node, n).Batch(g.batch)
 			v := f.violation(subject, g.index, subject.Replica()+" asked to store MIRRORING",
-				fmt.Sprintf("ISR member %s has not yet truncated %s", f.Ledger.Name(n), ledger.Contents(g.batch)))
+				fmt.Sprintf("ISR member %s has not yet truncated %s", f.Ledger.Name(n), spell.Contents(g.batch)))
 			v.Harm = property.Hazard
 			checks.Derived(r, f.Ledger, f.place(), g.index).Violated(property.ReplicasAligned, v)
 			return
@@ -173,7 +173,7 @@ func (x *replicasAligned) check(f *Head, from int64, r *checks.Reporter) {
 			}
 			subject := f.subject(symptom.UntruncatedReplica).On(n, f.Leader).Batch(b)
 			claim := fmt.Sprintf("%s %s still has %s below the high watermark %d of leader %s",
-				who, subject.Replica(), ledger.Contents(b), leader.HighWatermark, l.Name(f.Leader))
+				who, subject.Replica(), spell.Contents(b), leader.HighWatermark, l.Name(f.Leader))
 			class.Violated(property.ReplicasAligned, f.violation(subject, g.index, claim, "the leader truncated that batch to match the source"))
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -115,7 +116,7 @@ func (c *noHotLoop) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter
 	if bound := hotLoopBound + c.requests.allowance(cl, e.Partition, e.At); x.count > bound {
 		x.reported = true
 		subject, name := looping(l, cl, e)
-		more := "more than " + ledger.Num(int64(bound)) + " events during second " + ledger.Num(int64(x.second)-1)
+		more := "more than " + spell.Num(int64(bound)) + " events during second " + spell.Num(int64(x.second)-1)
 		r.Violated(property.NoHotLoop, subject.On(e.Node).Complaint(name+" is in a busy loop: "+more+" of the run; the last was '"+
 			e.Kind.String()+"' on "+l.Name(e.Node),
 			"the first event of that second", more, x.first, e))

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -186,11 +187,11 @@ func (c *intentObeyed) appended(l *ledger.Ledger, mirrored typed.Appended, e *ev
 	h := c.halt(l, pt, cl)
 	if h.isStored && h.ran && h.node == e.Node {
 		subject := checks.Replica(l, symptom.LateMirroring, pt, e.Node).Batch(mirrored.Batch).InState(h.stored)
-		r.Violated(property.IntentObeyed, subject.Complaint(subject.Replica()+" appended "+ledger.Spell(mirrored.Batch)+
-			" from the source in leader epoch "+ledger.Num(int64(mirrored.LeaderEpoch))+
+		r.Violated(property.IntentObeyed, subject.Complaint(subject.Replica()+" appended "+spell.Batch(mirrored.Batch)+
+			" from the source in leader epoch "+spell.Num(int64(mirrored.LeaderEpoch))+
 			", after "+h.stored.Name(l.Topology.Names)+" was stored and the fetcher was removed",
 			h.stored.Name(l.Topology.Names)+" is stored, and "+l.Name(e.Node)+" has removed its fetcher",
-			l.Name(e.Node)+" appended "+ledger.Spell(mirrored.Batch)+" from the source", h.storedAt, e))
+			l.Name(e.Node)+" appended "+spell.Batch(mirrored.Batch)+" from the source", h.storedAt, e))
 	}
 	for i := range c.sights {
 		x := &c.sights[i]
@@ -200,11 +201,11 @@ func (c *intentObeyed) appended(l *ledger.Ledger, mirrored typed.Appended, e *ev
 		work := checks.Transition(pt, cl, e.Node)
 		if class, due := checks.Structural(r).Bounded(l, work, max(x.at, h.trouble), checks.After(l, intentBound)); due {
 			subject := checks.Replica(l, symptom.LateMirroring, pt, e.Node).Batch(mirrored.Batch)
-			class.Violated(property.IntentObeyed, subject.Complaint(subject.Replica()+" appended "+ledger.Spell(mirrored.Batch)+" from the source "+
+			class.Violated(property.IntentObeyed, subject.Complaint(subject.Replica()+" appended "+spell.Batch(mirrored.Batch)+" from the source "+
 				(e.At-x.at).String()+" after it saw the desired state '"+l.Topic(pt).Seen[e.Node].String()+
 				"', and no fault explains the delay",
 				l.Name(e.Node)+" saw the desired state change to "+l.Topic(pt).Seen[e.Node].String(),
-				l.Name(e.Node)+" still appended "+ledger.Spell(mirrored.Batch)+" from the source", x.index, e))
+				l.Name(e.Node)+" still appended "+spell.Batch(mirrored.Batch)+" from the source", x.index, e))
 		}
 	}
 }

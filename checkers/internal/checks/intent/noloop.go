@@ -5,6 +5,7 @@ import (
 	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -53,7 +54,7 @@ func (noLoopChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporte
 		return
 	}
 	subject := checks.Replica(l, symptom.MirrorLoop, pt, e.Node).Batch(appended.Batch)
-	b := ledger.Contents(appended.Batch)
+	b := spell.Contents(appended.Batch)
 	r.Violated(property.NoLoop, subject.Complaint(subject.Replica()+" appended "+b+" from its source "+l.Topology.Names.Cluster(first)+
 		", but the batch has come back through a mirror loop: "+path, l.Where(pt, first)+" mirrored "+b+" and is still mirroring",
 		subject.Replica()+" appended "+b+" from its source", pt.In[first].Began, e))

@@ -5,6 +5,7 @@ import (
 	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -61,7 +62,7 @@ func (readOnlyChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Repor
 		subject := checks.Partition(l, symptom.WriteToMirror, pt, result.Cluster).Client(e.Node).At(result.BaseOffset)
 		where, aligning := subject.Where(), record.Preparing.Name(l.Topology.Names)
 		class.Violated(property.ReadOnly,
-			subject.Complaint(where+" acknowledged offset "+ledger.Num(result.BaseOffset)+" to "+l.Name(e.Node)+
+			subject.Complaint(where+" acknowledged offset "+spell.Num(result.BaseOffset)+" to "+l.Name(e.Node)+
 				" with acks=all, although the batch was appended while the partition was read-only, between "+aligning+" and STOPPED",
 				aligning+" was stored before the append", l.Name(result.Broker)+" acknowledged the batch", o.Called, e))
 	}
@@ -82,9 +83,9 @@ func judgeAppend(l *ledger.Ledger, pt *ledger.Part, b *record.Batch, e *event.Ev
 		knows = "last read the state " + s.Known.Name(l.Topology.Names)
 	}
 	subject := checks.Replica(l, symptom.WriteToMirror, pt, e.Node).Batch(b).Desiring(seen)
-	r.Violated(property.ReadOnly, subject.Complaint(subject.Replica()+" accepted a client write at "+ledger.Spell(b)+
+	r.Violated(property.ReadOnly, subject.Complaint(subject.Replica()+" accepted a client write at "+spell.Batch(b)+
 		", although the broker knows that the topic is mirrored (desired state: "+seen.String()+") and "+knows,
-		"the broker sees the desired state "+seen.String()+" and "+knows, "the broker appended "+ledger.Spell(b), 0, e))
+		"the broker sees the desired state "+seen.String()+" and "+knows, "the broker appended "+spell.Batch(b), 0, e))
 }
 
 // judgeLocalMarker judges a marker from the cluster's own transaction coordinator. A start that has not truncated yet may take it.
@@ -98,7 +99,7 @@ func judgeLocalMarker(l *ledger.Ledger, pt *ledger.Part, b *record.Batch, e *eve
 	if class.Exercised(property.ReadOnly); cp.Copy {
 		subject := checks.Replica(l, symptom.WriteToMirror, pt, e.Node).Batch(b).InState(cp.State)
 		copied := "the log is a copy of its source, in state " + cp.State.Name(l.Topology.Names)
-		took := subject.Replica() + " accepted a marker from its own cluster's transaction coordinator at " + ledger.Spell(b)
+		took := subject.Replica() + " accepted a marker from its own cluster's transaction coordinator at " + spell.Batch(b)
 		class.Violated(property.ReadOnly, subject.Complaint(took+", although "+copied, copied, took, cp.Began, e))
 	}
 }

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	. "mirrorsim/checkers/internal/checks/checktest"
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -107,7 +107,7 @@ func TestBothWritable(t *testing.T) {
 	if r.BothWritable != until-from {
 		t.Errorf("both sides writable for %v, want %v", r.BothWritable, until-from)
 	}
-	if want := "  both clusters were writable for " + ledger.SpellAge(until-from) +
+	if want := "  both clusters were writable for " + spell.Age(until-from) +
 		"\n"; !strings.Contains(string(r.AppendText(nil, TwoClusters.Names)), want) {
 		t.Errorf("no line %q in\n%s", want, r.AppendText(nil, TwoClusters.Names))
 	}

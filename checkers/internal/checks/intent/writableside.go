@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -74,7 +75,7 @@ func (c *oneWritableSide) judge(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster
 	subject := checks.Partition(l, symptom.WriteToMirror, pt, cl).On(cp.Leader, pt.In[other].Leader)
 	fact1 := subject.Where() + " mirrors cluster " + l.Topology.Names.Cluster(other) + ", where " + l.Name(pt.In[other].Leader) +
 		" accepts client writes"
-	fact2 := l.Name(cp.Leader) + " accepts client writes in leader epoch " + ledger.Num(int64(cp.LeaderEpoch))
+	fact2 := l.Name(cp.Leader) + " accepts client writes in leader epoch " + spell.Num(int64(cp.LeaderEpoch))
 	r.Violated(property.OneWritableSide, subject.Complaint(fact1+", but "+subject.Replica()+" also accepts them, in leader epoch "+
-		ledger.Num(int64(cp.LeaderEpoch)), fact1, fact2, cp.Began, e))
+		spell.Num(int64(cp.LeaderEpoch)), fact1, fact2, cp.Began, e))
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -28,7 +29,7 @@ func (x lme) String() string {
 	if x.offset == record.NoPosition {
 		return "LME " + strconv.Itoa(int(x.epoch))
 	}
-	return "LME " + strconv.Itoa(int(x.epoch)) + " (offset " + ledger.Num(x.offset) + ")"
+	return "LME " + strconv.Itoa(int(x.epoch)) + " (offset " + spell.Num(x.offset) + ")"
 }
 
 // preparation is a leader's progress through PREPARING.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -174,7 +175,7 @@ func (j *judge) markerAppended(x *leader, log *ledger.Shadow, b *record.Batch) {
 	}
 	j.inStep(x, protocol.StepTransactions)
 	j.require(abortTransactions, b.Control == record.Abort && j.option("open-transactions", "abort"),
-		"expected no such marker, but it appended %s", ledger.Spell(b))
+		"expected no such marker, but it appended %s", spell.Batch(b))
 	j.require(abortTransactions, b.LeaderEpoch == log.LeaderEpoch, wrongEpoch, log.LeaderEpoch, b.LeaderEpoch)
 	if j.knowsTransactions(log) {
 		j.require(abortTransactions, len(log.Open) < x.step.open && endedInItsEpoch(log, b),

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -28,9 +29,9 @@ func checkCleaner(l *ledger.Ledger, pt *ledger.Part, e *event.Event, r *checks.R
 	if cleaned.End > stable {
 		subject := checks.Replica(l, symptom.WrongDeletion, pt, e.Node).At(cleaned.End)
 		r.Violated(property.Durability,
-			checks.WithHarm(property.Hazard, subject.Complaint(where+" was compacted up to offset "+ledger.Num(cleaned.End)+
-				", beyond its last stable offset "+ledger.Num(stable), "the last stable offset is "+ledger.Num(stable),
-				"compaction removed records up to offset "+ledger.Num(cleaned.End), 0, e)))
+			checks.WithHarm(property.Hazard, subject.Complaint(where+" was compacted up to offset "+spell.Num(cleaned.End)+
+				", beyond its last stable offset "+spell.Num(stable), "the last stable offset is "+spell.Num(stable),
+				"compaction removed records up to offset "+spell.Num(cleaned.End), 0, e)))
 		return
 	}
 	var why string
@@ -45,7 +46,7 @@ func checkCleaner(l *ledger.Ledger, pt *ledger.Part, e *event.Event, r *checks.R
 	}
 	if why != "" {
 		subject := checks.Replica(l, symptom.WrongDeletion, pt, e.Node).Batch(l.Cut[0].Now)
-		did := "the cleaner of " + where + " compacted " + ledger.Contents(l.Cut[0].Now)
+		did := "the cleaner of " + where + " compacted " + spell.Contents(l.Cut[0].Now)
 		r.Violated(property.Durability, subject.Complaint(did+", but "+why, why, did, l.Cut[0].Index, e))
 	}
 }
@@ -64,7 +65,7 @@ func wronglyCleaned(s *ledger.Shadow, b, left *record.Batch, stable int64) strin
 		offset := b.OffsetOf(i)
 		kept := left != nil && (left.Deltas == nil || slices.Contains(left.Deltas, int32(offset-b.Base)))
 		if !kept && offset >= s.Start && !superseded(s, keyOf(b, i), offset, stable) {
-			return "offset " + ledger.Num(offset) + " held the newest committed value of its key"
+			return "offset " + spell.Num(offset) + " held the newest committed value of its key"
 		}
 	}
 	return ""
@@ -76,7 +77,7 @@ func wronglyExpired(s *ledger.Shadow, marker *record.Batch) string {
 		return "only transaction markers expire"
 	}
 	if left := s.BatchesEndedBy(marker); len(left) > 0 {
-		return "its transaction still has " + ledger.Spell(left[0])
+		return "its transaction still has " + spell.Batch(left[0])
 	}
 	return ""
 }

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -75,9 +76,9 @@ func (c *durability) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporte
 func reportLost(l *ledger.Ledger, pt *ledger.Part, c id.Cluster, broker id.Node, a ledger.Ack, index uint64, r *checks.Reporter) {
 	class := checks.PerRecord(r, l, depend.At(c, pt.ID), committed.Is(a.Batch))
 	subject := checks.Partition(l, symptom.MissingRecord, pt, c).On(broker).Client(a.Client).Batch(a.Batch)
-	text := ledger.Spell(a.Batch) + ", which was committed"
+	text := spell.Batch(a.Batch) + ", which was committed"
 	if a.Client != id.None {
-		text = ledger.Spell(a.Batch) + ", which was acknowledged to " + l.Name(a.Client) + " with acks=all"
+		text = spell.Batch(a.Batch) + ", which was acknowledged to " + l.Name(a.Client) + " with acks=all"
 	}
 	leader := "leader " + subject.Where()
 	if broker != id.None {
@@ -109,8 +110,8 @@ func (c *durability) startMoved(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster
 	}
 	if logStart > allowed {
 		subject := checks.Replica(l, symptom.WrongDeletion, pt, e.Node).At(logStart)
-		moved := subject.Replica() + " moved its log start offset to " + ledger.Num(logStart)
-		asked := "no writable leader has deleted records at or above offset " + ledger.Num(allowed)
+		moved := subject.Replica() + " moved its log start offset to " + spell.Num(logStart)
+		asked := "no writable leader has deleted records at or above offset " + spell.Num(allowed)
 		r.Violated(property.Durability, subject.Complaint(moved+", but "+asked, asked, moved, 0, e))
 	}
 	highest := c.At(l, pt, cl)
@@ -124,7 +125,7 @@ func (*durability) Finish(l *ledger.Ledger, r *checks.Reporter) {
 			for _, a := range cp.Acked {
 				if x := cp.History.Find(a.Batch); cp.Excuse != "" && x != nil && x.Held && !x.Expired && !l.Logs.OnSomeDisk(pt, id.Cluster(c), a.Batch) {
 					subject := checks.Partition(l, symptom.MissingRecord, pt, id.Cluster(c)).Batch(a.Batch)
-					gone := ledger.Spell(a.Batch) + " of " + subject.Where()
+					gone := spell.Batch(a.Batch) + " of " + subject.Where()
 					v := subject.Violation("no replica has "+gone, [2]string{}, [2]uint64{})
 					checks.Limit(r, cp.Excuse+" removed "+gone).Violated(property.Durability, checks.WithHarm(property.DataLost, v))
 				}

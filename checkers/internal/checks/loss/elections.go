@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -133,7 +134,7 @@ func (c *elections) joined(l *ledger.Ledger, pt *ledger.Part, members id.Set, by
 		case c.fenced.Has(n):
 			why = "the broker is fenced"
 		case unmirrored && s.LostEnd == 0 && s.End < leader.HighWatermark:
-			why = "its log ends at offset " + ledger.Num(s.End) + ", below the high watermark " + ledger.Num(leader.HighWatermark)
+			why = "its log ends at offset " + spell.Num(s.End) + ", below the high watermark " + spell.Num(leader.HighWatermark)
 		default:
 			continue
 		}
@@ -155,8 +156,8 @@ func (c *elections) learned(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster, e 
 	deleting := leader != nil && highWatermark <= leader.Start // logs are not compared below the leader's start
 	if x := cp.History.Find(s.Log[i].Batch); x != nil && x.Committed == 0 && !x.Emptied && !deleting {
 		subject := checks.Replica(l, symptom.PrematureCommit, pt, e.Node).Batch(x.Batch)
-		did := subject.Replica() + " raised its high watermark to " + ledger.Num(highWatermark)
-		why := "no leader has committed " + ledger.Spell(x.Batch)
+		did := subject.Replica() + " raised its high watermark to " + spell.Num(highWatermark)
+		why := "no leader has committed " + spell.Batch(x.Batch)
 		r.Violated(property.Durability, checks.WithHarm(property.Hazard, subject.Complaint(did+", but "+why, why, did, s.Log[i].Index, e)))
 	}
 }
@@ -167,9 +168,9 @@ func (c *elections) acknowledged(l *ledger.Ledger, pt *ledger.Part, result typed
 	for _, b := range pt.In[result.Cluster].History.At(result.BaseOffset) {
 		if c.recorded && b.Acked == e.Index && b.Replicas.Len() < need && !b.Expired {
 			subject := checks.Partition(l, symptom.PrematureCommit, pt, result.Cluster).On(result.Broker).Client(e.Node).At(result.BaseOffset)
-			did := checks.Acknowledged(l, pt, result, e.Node) + " at offset " + ledger.Num(result.BaseOffset) + " with acks=all"
-			has := "only " + ledger.Several(b.Replicas.Len(), "replica",
-				"replicas") + " had it and min.insync.replicas is " + ledger.Num(int64(need))
+			did := checks.Acknowledged(l, pt, result, e.Node) + " at offset " + spell.Num(result.BaseOffset) + " with acks=all"
+			has := "only " + spell.Several(b.Replicas.Len(), "replica",
+				"replicas") + " had it and min.insync.replicas is " + spell.Num(int64(need))
 			r.Violated(property.Durability, checks.WithHarm(property.Hazard, subject.Complaint(did+", but "+has, has, did, 0, e)))
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -124,7 +125,7 @@ func lostSubject(l *ledger.Ledger, s symptom.Symptom, pt *ledger.Part, x ledger.
 func missingRecord(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry) property.Violation {
 	lost := record.Record{Key: x.Key, Value: x.Value}
 	b := &record.Batch{Base: x.Offset, Last: x.Offset, LeaderEpoch: x.Epoch, Records: []record.Record{lost}}
-	what := ledger.Contents(b)
+	what := spell.Contents(b)
 	v := lostSubject(l, symptom.MissingRecord, pt, x).Batch(b).Violation("", [2]string{}, [2]uint64{})
 	v.Site = property.Site{Check: "truncated", Cluster: x.Cluster, Partition: pt.ID}
 	v.Facts[0] = l.Where(pt, x.Cluster) + " committed " + what
@@ -138,7 +139,7 @@ func missingRecord(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry) pro
 	why := "no failover explains the loss"
 	if s := l.Logs.OfCluster(pt, x.On); s != nil && x.Offset < s.Start {
 		v.Detail.Symptom = symptom.HighLogStart
-		v.Site.Check, why = "below-log-start", "no failover or retention explains why that log starts at offset "+ledger.Num(s.Start)
+		v.Site.Check, why = "below-log-start", "no failover or retention explains why that log starts at offset "+spell.Num(s.Start)
 	}
 	v.Facts[1] = "the batch " + removed + "is missing from the final log of " + checks.StandingReplica(l, pt, x.On)
 	v.Sentence = v.Facts[0] + ", but " + v.Facts[1] + ": " + why
@@ -156,6 +157,6 @@ func uncommittedBatch(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry, 
 	v.Facts[0] = client + " was told that the transaction committed"
 	v.Facts[1] = "the transaction is not committed in the final log of " + checks.StandingReplica(l, pt, x.On)
 	v.Sentence = fmt.Sprintf("%s stored %s in a transaction (producer %d, epoch %d) that %s committed successfully, but %s, "+
-		"and no failover explains that", l.Where(pt, x.Cluster), ledger.Contents(b), b.ProducerID, b.ProducerEpoch, client, v.Facts[1])
+		"and no failover explains that", l.Where(pt, x.Cluster), spell.Contents(b), b.ProducerID, b.ProducerEpoch, client, v.Facts[1])
 	return v
 }

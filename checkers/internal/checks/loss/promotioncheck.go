@@ -10,6 +10,7 @@ import (
 	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -82,7 +83,7 @@ func (c *promotionKeeps) checkReadable(e replicaEvent, r *checks.Reporter) {
 		}
 	}
 	if len(blocked) > 0 {
-		batch := "the batch at offset " + ledger.Num(first)
+		batch := "the batch at offset " + spell.Num(first)
 		subject := owedSubject(e, e.Node, &blocked[0]).Shows(symptom.UnreadableRecord)
 		v := missingAtPromotion(e, subject, blocked, "cannot be read, because "+batch+" is corrupt", blocked[0].Committed)
 		checks.Limit(r, "a disk fault corrupted "+batch+" of "+e.ledger.Replica(e.part, e.Node)).Violated(property.PromotionKeeps, v)
@@ -253,7 +254,7 @@ func owedSubject(e replicaEvent, broker id.Node, x *owedRecord) about.Subject {
 }
 
 func describeRecord(x *owedRecord) string {
-	return ledger.Contents(&record.Batch{Base: x.Offset, Last: x.Offset, LeaderEpoch: x.Batch.LeaderEpoch, Records: []record.Record{x.Record}})
+	return spell.Contents(&record.Batch{Base: x.Offset, Last: x.Offset, LeaderEpoch: x.Batch.LeaderEpoch, Records: []record.Record{x.Record}})
 }
 
 // missingAtPromotion says that the leader does not serve the records. how says what happened to the first, after the event since.
@@ -261,6 +262,6 @@ func missingAtPromotion(e replicaEvent, subject about.Subject, lost []owedRecord
 	what := describeRecord(&lost[0])
 	subject = subject.Counting(len(lost))
 	promoted := fmt.Sprintf("%s became writable without %s that the cluster had committed", subject.Replica(),
-		ledger.Several(len(lost), "record", "records"))
+		spell.Several(len(lost), "record", "records"))
 	return subject.Complaint(promoted+": "+what+" "+how, what+" "+how, promoted, since, e.Event)
 }

@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/facts/book"
 	"mirrorsim/checkers/internal/facts/retention"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
@@ -44,7 +45,7 @@ func expiredTombstones(l *ledger.Ledger, pt *ledger.Part, e *event.Event, cleane
 func wronglyRevived(s *ledger.Shadow, tombstones []book.Key) string {
 	for _, tombstone := range tombstones {
 		if x, found := newestRecord(s, tombstone.Key); found && !x.Tombstone() && s.Start <= x.Offset && x.Offset < tombstone.Offset {
-			return "it kept the value at offset " + ledger.Num(x.Offset) + ", so the deleted key is back"
+			return "it kept the value at offset " + spell.Num(x.Offset) + ", so the deleted key is back"
 		}
 	}
 	return ""

@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -68,7 +69,7 @@ func checkConverged(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster, r *checks.
 	if d.End == s.End && s.Equal(d, from, s.End, true) {
 		return
 	}
-	claim := l.Replica(pt, h.Node) + " is MIRRORING with lag 0 at offset " + ledger.Num(h.End) +
+	claim := l.Replica(pt, h.Node) + " is MIRRORING with lag 0 at offset " + spell.Num(h.End) +
 		", but differs from its source " + l.Replica(pt, h.Source)
 	r.Violated(property.Convergence, checks.Difference(l, pt, h.Node, h.Source, from, max(s.End, d.End), claim))
 }
@@ -102,9 +103,9 @@ func checkStuck(l *ledger.Ledger, pt *ledger.Part, fetch typed.FetchAnswered, e 
 		return // its lag shows that it is behind
 	}
 	subject := checks.Replica(l, symptom.EndlessDivergence, pt, fetcher).On(e.Node).ComparedWith(l.Cluster(e.Node)).At(fetch.FetchOffset)
-	r.Violated(property.Convergence, subject.Complaint(subject.Replica()+" is MIRRORING with high watermark "+ledger.Num(d.HighWatermark)+
-		" and shows no lag behind its source "+l.Replica(pt, e.Node)+" (high watermark "+ledger.Num(s.HighWatermark)+
-		"), but its fetch at offset "+ledger.Num(fetch.FetchOffset)+" keeps diverging",
-		"the mirror was already told that its fetch at offset "+ledger.Num(fetch.FetchOffset)+" diverges",
+	r.Violated(property.Convergence, subject.Complaint(subject.Replica()+" is MIRRORING with high watermark "+spell.Num(d.HighWatermark)+
+		" and shows no lag behind its source "+l.Replica(pt, e.Node)+" (high watermark "+spell.Num(s.HighWatermark)+
+		"), but its fetch at offset "+spell.Num(fetch.FetchOffset)+" keeps diverging",
+		"the mirror was already told that its fetch at offset "+spell.Num(fetch.FetchOffset)+" diverges",
 		"the same fetch diverges again", 0, e))
 }

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -99,7 +100,7 @@ func (x *describeCall) check(l *ledger.Ledger, described typed.MirrorDescribed, 
 	r.Exercised(property.ClientMetadata)
 	if !slices.ContainsFunc(x.lags, func(lag int64) bool { return described.Lag == lag || described.Lag == max(lag, 0) }) {
 		subject := checks.Partition(l, symptom.WrongReport, l.Seek(x.partition), x.cluster)
-		shown := "DescribeMirrors shows lag " + ledger.Num(described.Lag) + " for " + subject.Where()
+		shown := "DescribeMirrors shows lag " + spell.Num(described.Lag) + " for " + subject.Where()
 		was := fmt.Sprint("the leader's lags during the call were ", x.lags)
 		r.Violated(property.ClientMetadata, subject.Complaint("wrong-lag: "+shown+", but "+was, was, shown, 0, e))
 	}

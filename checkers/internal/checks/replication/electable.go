@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -99,7 +100,7 @@ func (c *electableComplete) check(l *ledger.Ledger, pt *ledger.Part, e *event.Ev
 			role = "ISR member "
 		}
 		subject := checks.Replica(l, symptom.MissingRecord, pt, n).Batch(newest.Batch)
-		lacks := role + subject.Replica() + " lacks " + ledger.Contents(newest.Batch)
+		lacks := role + subject.Replica() + " lacks " + spell.Contents(newest.Batch)
 		const rule = "that batch is committed, so a clean election could lose it"
 		evidence := committed.Is(newest.Batch)
 		if newest.Last < s.Start { // it has deleted other records at these offsets, which only damage can have reused

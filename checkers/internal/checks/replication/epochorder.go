@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -44,9 +45,9 @@ func checkBatchEpoch(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *eve
 	if b.Base < l.Was.End {
 		r.Exercised(property.EpochOrder)
 		subject := checks.Replica(l, symptom.EpochOutOfOrder, pt, e.Node).Batch(b)
-		r.Violated(property.EpochOrder, subject.Complaint(subject.Replica()+" appended "+ledger.Spell(b)+" below its log end offset "+
-			ledger.Num(l.Was.End),
-			"the log end offset is "+ledger.Num(l.Was.End), "the batch starts at offset "+ledger.Num(b.Base), 0, e))
+		r.Violated(property.EpochOrder, subject.Complaint(subject.Replica()+" appended "+spell.Batch(b)+" below its log end offset "+
+			spell.Num(l.Was.End),
+			"the log end offset is "+spell.Num(l.Was.End), "the batch starts at offset "+spell.Num(b.Base), 0, e))
 	}
 	n := len(s.Log)
 	if n < 2 {
@@ -56,10 +57,10 @@ func checkBatchEpoch(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *eve
 	if before := s.Log[n-2].Batch; before.LeaderEpoch > b.LeaderEpoch {
 		subject := checks.Replica(l, symptom.EpochOutOfOrder, pt, e.Node).At(b.Base)
 		r.Violated(property.EpochOrder, subject.Complaint(
-			subject.Replica()+" has offset "+ledger.Num(b.Base)+" in leader epoch "+ledger.Num(int64(b.LeaderEpoch))+
+			subject.Replica()+" has offset "+spell.Num(b.Base)+" in leader epoch "+spell.Num(int64(b.LeaderEpoch))+
 				", after the higher epoch "+
-				ledger.Num(int64(before.LeaderEpoch))+" at offset "+ledger.Num(before.Base),
-			"the log has "+ledger.Spell(before), "the broker appended "+ledger.Spell(b), s.Log[n-2].Index, e))
+				spell.Num(int64(before.LeaderEpoch))+" at offset "+spell.Num(before.Base),
+			"the log has "+spell.Batch(before), "the broker appended "+spell.Batch(b), s.Log[n-2].Index, e))
 	}
 }
 
@@ -120,12 +121,12 @@ func reportMismatch(
 	}
 	subject := checks.Replica(l, symptom.WrongEpochCache, pt, e.Node).At(b.Base)
 	r.Violated(property.EpochOrder, subject.Complaint(
-		subject.Replica()+" has offset "+ledger.Num(b.Base)+" in leader epoch "+ledger.Num(int64(b.LeaderEpoch))+
+		subject.Replica()+" has offset "+spell.Num(b.Base)+" in leader epoch "+spell.Num(int64(b.LeaderEpoch))+
 			", but its leader epoch cache has "+says,
-		"the log has "+ledger.Spell(b), "the cache has "+says, index, e))
+		"the log has "+spell.Batch(b), "the cache has "+says, index, e))
 }
 
 // entryText is a cache entry as people write it: epoch and start offset.
 func entryText(x ledger.Epoch) string {
-	return "(epoch " + ledger.Num(int64(x.Epoch)) + ", start offset " + ledger.Num(x.Start) + ")"
+	return "(epoch " + spell.Num(int64(x.Epoch)) + ", start offset " + spell.Num(x.Start) + ")"
 }

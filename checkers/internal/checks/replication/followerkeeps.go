@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -89,7 +90,7 @@ func (c *followerKeepsShared) truncated(l *ledger.Ledger, e *event.Event, r *che
 	b := l.Cut[i].Batch
 	if x := leader.At(b.Base); b.IsData() && leader.Holds(b) && x.Now != nil && x.Index < asked {
 		subject := checks.Replica(l, symptom.NeedlessTruncation, pt, e.Node).On(follower.Leader).Batch(b)
-		lost := "follower " + subject.Replica() + " truncated to offset " + ledger.Num(logEnd) + " and discarded " + ledger.Contents(b)
+		lost := "follower " + subject.Replica() + " truncated to offset " + spell.Num(logEnd) + " and discarded " + spell.Contents(b)
 		held := "its leader " + l.Name(follower.Leader) + " has the same batch"
 		r.Violated(property.FollowerKeepsShared, subject.Complaint(lost+", but "+held, held, lost, x.Index, e))
 	}

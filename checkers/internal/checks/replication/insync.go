@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 )
@@ -31,8 +32,8 @@ func keepsCommitted(l *ledger.Ledger, pt *ledger.Part, e *event.Event, r *checks
 			continue
 		}
 		subject := checks.Replica(l, symptom.NeedlessTruncation, pt, e.Node).On(cp.Leader).Batch(b)
-		lost := "ISR member " + subject.Replica() + " discarded " + ledger.Contents(b)
-		held := "leader " + l.Name(cp.Leader) + " has that batch below its high watermark " + ledger.Num(leader.HighWatermark)
+		lost := "ISR member " + subject.Replica() + " discarded " + spell.Contents(b)
+		held := "leader " + l.Name(cp.Leader) + " has that batch below its high watermark " + spell.Num(leader.HighWatermark)
 		r.Violated(property.LogMatching,
 			checks.WithHarm(property.NeedlessRecopy, subject.Complaint(lost+", but "+held, held, lost, leader.At(b.Base).Index, e)))
 		return

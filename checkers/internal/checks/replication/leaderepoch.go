@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -69,9 +70,9 @@ func (c *leaderEpoch) Observe(l *ledger.Ledger, e *event.Event, r *checks.Report
 		if epoch := typed.AsPartitionChanged(e).LeaderEpoch; epoch < l.Was.LeaderEpoch {
 			subject := checks.Partition(l, symptom.EpochOutOfOrder, pt, l.Cluster(e.Node))
 			where := subject.Where()
-			r.Violated(property.LeaderEpoch, subject.Complaint(where+" went from leader epoch "+ledger.Num(int64(l.Was.LeaderEpoch))+" back to "+
-				ledger.Num(int64(epoch))+" in the metadata log",
-				"the leader epoch was "+ledger.Num(int64(l.Was.LeaderEpoch)), "the leader epoch is now "+ledger.Num(int64(epoch)), 0, e))
+			r.Violated(property.LeaderEpoch, subject.Complaint(where+" went from leader epoch "+spell.Num(int64(l.Was.LeaderEpoch))+" back to "+
+				spell.Num(int64(epoch))+" in the metadata log",
+				"the leader epoch was "+spell.Num(int64(l.Was.LeaderEpoch)), "the leader epoch is now "+spell.Num(int64(epoch)), 0, e))
 		}
 		return
 	}
@@ -100,10 +101,10 @@ func (c *leaderEpoch) appended(l *ledger.Ledger, pt *ledger.Part, appended typed
 		if a.node != e.Node {
 			subject := checks.Replica(l, symptom.EpochOutOfOrder, pt, e.Node).On(a.node).At(appended.BaseOffset)
 			r.Violated(property.LeaderEpoch, subject.Complaint(subject.Where()+": "+l.Name(a.node)+" and "+l.Name(e.Node)+
-				" both appended as leader in leader epoch "+ledger.Num(int64(appended.LeaderEpoch))+
-				", the latter at offset "+ledger.Num(appended.BaseOffset),
-				l.Name(a.node)+" appended in leader epoch "+ledger.Num(int64(a.epoch)),
-				l.Name(e.Node)+" appended "+ledger.Spell(appended.Batch)+" in the same epoch", a.index, e))
+				" both appended as leader in leader epoch "+spell.Num(int64(appended.LeaderEpoch))+
+				", the latter at offset "+spell.Num(appended.BaseOffset),
+				l.Name(a.node)+" appended in leader epoch "+spell.Num(int64(a.epoch)),
+				l.Name(e.Node)+" appended "+spell.Batch(appended.Batch)+" in the same epoch", a.index, e))
 		}
 		return
 	}
@@ -139,18 +140,18 @@ func (eraBoundaryChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Re
 	}
 	if highest != nil && highest.Batch.LeaderEpoch >= b.LeaderEpoch {
 		subject := checks.Replica(l, symptom.EpochOutOfOrder, pt, e.Node).At(b.Base)
-		r.Violated(property.EraBoundary, subject.Complaint(subject.Replica()+" wrote offset "+ledger.Num(b.Base)+
-			", its first local batch after the failover, in leader epoch "+ledger.Num(int64(b.LeaderEpoch))+", which is not above epoch "+
-			ledger.Num(int64(highest.Batch.LeaderEpoch))+" at offset "+ledger.Num(highest.Batch.Base),
-			"the log already has "+ledger.Spell(highest.Batch), "the broker appended "+ledger.Spell(b), highest.Index, e))
+		r.Violated(property.EraBoundary, subject.Complaint(subject.Replica()+" wrote offset "+spell.Num(b.Base)+
+			", its first local batch after the failover, in leader epoch "+spell.Num(int64(b.LeaderEpoch))+", which is not above epoch "+
+			spell.Num(int64(highest.Batch.LeaderEpoch))+" at offset "+spell.Num(highest.Batch.Base),
+			"the log already has "+spell.Batch(highest.Batch), "the broker appended "+spell.Batch(b), highest.Index, e))
 	}
 	if cp.Ended >= 0 && b.LeaderEpoch <= cp.Ended {
 		subject := checks.Replica(l, symptom.EpochOutOfOrder, pt, e.Node).At(b.Base)
-		r.Violated(property.EraBoundary, subject.Complaint(subject.Replica()+" wrote offset "+ledger.Num(b.Base)+
+		r.Violated(property.EraBoundary, subject.Complaint(subject.Replica()+" wrote offset "+spell.Num(b.Base)+
 			", its first batch since becoming writable, in leader epoch "+
-			ledger.Num(int64(b.LeaderEpoch))+", but cluster "+l.Topology.Names.Cluster(l.Cluster(e.Node))+
-			" was writable before and already used epochs up to "+ledger.Num(int64(cp.Ended)),
-			"an earlier writable period used leader epoch "+ledger.Num(int64(cp.Ended)), "the broker appended "+ledger.Spell(b),
+			spell.Num(int64(b.LeaderEpoch))+", but cluster "+l.Topology.Names.Cluster(l.Cluster(e.Node))+
+			" was writable before and already used epochs up to "+spell.Num(int64(cp.Ended)),
+			"an earlier writable period used leader epoch "+spell.Num(int64(cp.Ended)), "the broker appended "+spell.Batch(b),
 			cp.EndedBy, e))
 	}
 }

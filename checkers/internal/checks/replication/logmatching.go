@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -93,7 +94,7 @@ func checkFetcher(l *ledger.Ledger, pt *ledger.Part, fetch typed.FetchAnswered, 
 		return
 	}
 	claim := l.Replica(pt, e.Node) + " reported no divergence to " + l.Replica(pt, fetcher) +
-		" at fetch offset " + ledger.Num(fetch.FetchOffset) + ", but their logs differ"
+		" at fetch offset " + spell.Num(fetch.FetchOffset) + ", but their logs differ"
 	r.Violated(property.LogMatching, checks.Difference(l, pt, fetcher, e.Node, from, fetch.FetchOffset, claim))
 }
 
@@ -125,15 +126,15 @@ func checkInSync(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster, e *event.Even
 		}
 		if from < to && !s.Equal(o, from, to, false) {
 			claim := "ISR member " + l.Replica(pt, id.Node(m)) + " differs from leader " + l.Name(n) +
-				" below the high watermark " + ledger.Num(s.HighWatermark)
+				" below the high watermark " + spell.Num(s.HighWatermark)
 			r.Violated(property.LogMatching, checks.Difference(l, pt, id.Node(m), n, from, to, claim))
 		}
 		if raised && o.End < s.HighWatermark && o.LostEnd < s.HighWatermark {
 			subject := checks.Replica(l, symptom.PrematureCommit, pt, n).On(id.Node(m)).At(o.End)
 			r.Violated(property.LogMatching,
 				checks.WithHarm(property.Hazard, subject.Complaint("leader "+subject.Replica()+" raised its high watermark to "+
-					ledger.Num(s.HighWatermark)+", but the log of ISR member "+l.Name(id.Node(m))+" ends at offset "+ledger.Num(o.End),
-					l.Name(id.Node(m))+"'s log ends at offset "+ledger.Num(o.End), "the high watermark is "+ledger.Num(s.HighWatermark), 0, e)))
+					spell.Num(s.HighWatermark)+", but the log of ISR member "+l.Name(id.Node(m))+" ends at offset "+spell.Num(o.End),
+					l.Name(id.Node(m))+"'s log ends at offset "+spell.Num(o.End), "the high watermark is "+spell.Num(s.HighWatermark), 0, e)))
 		}
 	}
 }
@@ -154,10 +155,10 @@ func checkOwnReport(l *ledger.Ledger, pt *ledger.Part, own reportedLog, e *event
 	if sameOffsets && s.Digest() == own.digest {
 		return
 	}
-	told := "offsets " + ledger.Num(s.Start) + " to " + ledger.Num(s.End) + ", high watermark " + ledger.Num(s.HighWatermark)
-	says := "offsets " + ledger.Num(own.start) + " to " + ledger.Num(own.end)
+	told := "offsets " + spell.Num(s.Start) + " to " + spell.Num(s.End) + ", high watermark " + spell.Num(s.HighWatermark)
+	says := "offsets " + spell.Num(own.start) + " to " + spell.Num(own.end)
 	if own.hasHighWatermark {
-		says += ", high watermark " + ledger.Num(own.highWatermark)
+		says += ", high watermark " + spell.Num(own.highWatermark)
 	}
 	if sameOffsets {
 		says += " with different batches"

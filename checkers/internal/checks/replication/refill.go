@@ -5,6 +5,7 @@ import (
 	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -19,14 +20,14 @@ func checkRefill(l *ledger.Ledger, pt *ledger.Part, e *event.Event, r *checks.Re
 		var problem string
 		switch {
 		case !committed.Same(was.Batch, refilled):
-			problem = "its log had " + ledger.Contents(was.Batch) + " there"
+			problem = "its log had " + spell.Contents(was.Batch) + " there"
 		case was.Now != nil && !refilled.Covers(was.Now):
-			problem = "that drops records of " + ledger.Contents(was.Now)
+			problem = "that drops records of " + spell.Contents(was.Now)
 		default:
 			continue
 		}
 		subject := checks.Replica(l, symptom.WrongRefill, pt, e.Node).Batch(refilled)
-		did := subject.Replica() + " refilled a compaction gap with " + ledger.Contents(refilled)
+		did := subject.Replica() + " refilled a compaction gap with " + spell.Contents(refilled)
 		r.Violated(property.LogMatching, subject.Complaint(did+", but "+problem, problem, did, was.Index, e))
 		return
 	}

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -105,8 +106,8 @@ func checkFenced(l *ledger.Ledger, pt *ledger.Part, b *record.Batch, e *event.Ev
 		}
 		if x.ProducerEpoch > b.ProducerEpoch || !x.IsData() && !b.IsData() && x.CoordinatorEpoch > b.CoordinatorEpoch {
 			subject := checks.Replica(l, symptom.UnfencedWrite, pt, e.Node).Batch(b)
-			did := subject.Replica() + " appended " + ledger.Spell(b) + " for producer " + ledger.Num(b.ProducerID)
-			fenced := "a higher producer or coordinator epoch at " + ledger.Spell(x) + " had fenced it"
+			did := subject.Replica() + " appended " + spell.Batch(b) + " for producer " + spell.Num(b.ProducerID)
+			fenced := "a higher producer or coordinator epoch at " + spell.Batch(x) + " had fenced it"
 			r.Violated(property.LinearizableLog, subject.Complaint("fenced write: "+did+", but "+fenced, fenced, did, s.Log[i].Index, e))
 		}
 		return
@@ -115,9 +116,9 @@ func checkFenced(l *ledger.Ledger, pt *ledger.Part, b *record.Batch, e *event.Ev
 
 func reportDuplicate(l *ledger.Ledger, pt *ledger.Part, x *ledger.Entry, b *record.Batch, e *event.Event, r *checks.Reporter) {
 	subject := checks.Replica(l, symptom.DuplicateRecord, pt, e.Node).At(x.Batch.Base)
-	text := subject.Replica() + " stored the same batch twice: producer " + ledger.Num(b.ProducerID) + ", sequence " +
-		ledger.Num(int64(b.BaseSequence)) + ", at offset " + ledger.Num(x.Batch.Base) + " and again at " + ledger.Num(b.Base)
-	v := subject.Complaint(text, "the first copy is at "+ledger.Spell(x.Batch), "the second copy is at "+ledger.Spell(b), x.Index, e)
+	text := subject.Replica() + " stored the same batch twice: producer " + spell.Num(b.ProducerID) + ", sequence " +
+		spell.Num(int64(b.BaseSequence)) + ", at offset " + spell.Num(x.Batch.Base) + " and again at " + spell.Num(b.Base)
+	v := subject.Complaint(text, "the first copy is at "+spell.Batch(x.Batch), "the second copy is at "+spell.Batch(b), x.Index, e)
 	v.Harm = property.ConsumersAffected
 	r.Violated(property.AckOffset, v)
 	if pt.Replicas[e.Node].Reset >= 0 {
@@ -144,8 +145,8 @@ func checkAckOffset(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result type
 	class.Exercised(property.AckOffset)
 	if o.Floor > result.BaseOffset {
 		subject := acknowledged(l, pt, result, e.Node).On(result.Broker)
-		offset := ledger.Num(result.BaseOffset)
-		floor := ledger.Num(o.Floor) + " when the batch was first sent"
+		offset := spell.Num(result.BaseOffset)
+		floor := spell.Num(o.Floor) + " when the batch was first sent"
 		sentence := checks.Acknowledged(l, pt, result, e.Node) + " at offset " + offset + ", but the log end offset was already " + floor
 		received := l.Name(e.Node) + " received base offset " + offset
 		class.Violated(property.AckOffset,
@@ -162,13 +163,13 @@ func reportNowhere(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed
 	stands, harm := "no broker in the cluster appended it", property.DataLost
 	if b := o.Stored[0]; b != nil {
 		subject = subject.Batch(b)
-		stands, harm = "it was appended at "+ledger.Spell(b), property.ConsumersAffected
+		stands, harm = "it was appended at "+spell.Batch(b), property.ConsumersAffected
 	} else if s := l.Logs.OfLeader(pt, result.Cluster); s != nil && s.At(result.BaseOffset) != nil {
 		subject = subject.Batch(s.At(result.BaseOffset).Batch)
-		stands += "; the log has a different batch at " + ledger.Contents(s.At(result.BaseOffset).Batch)
+		stands += "; the log has a different batch at " + spell.Contents(s.At(result.BaseOffset).Batch)
 	}
-	offset := ledger.Num(result.BaseOffset)
-	batch := "producer " + ledger.Num(o.Producer) + ", sequence " + ledger.Num(int64(o.Sequence))
+	offset := spell.Num(result.BaseOffset)
+	batch := "producer " + spell.Num(o.Producer) + ", sequence " + spell.Num(int64(o.Sequence))
 	sentence := checks.Acknowledged(l, pt, result, e.Node) + " (" + batch + ") at offset " + offset + ", but " + stands
 	v := subject.Complaint(sentence, stands, l.Name(e.Node)+" received base offset "+offset, o.Called, e)
 	class.Violated(property.AckOffset, checks.WithHarm(harm, v))
@@ -189,9 +190,9 @@ func checkAckOrder(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed
 	}
 	subject := acknowledged(l, pt, result, e.Node)
 	class.Violated(property.LinearizableLog, subject.Complaint("inconsistent offset: "+subject.Where()+" acknowledged offset "+
-		ledger.Num(result.BaseOffset)+" to "+l.Name(e.Node)+", but an append ending at offset "+ledger.Num(o.Order)+
+		spell.Num(result.BaseOffset)+" to "+l.Name(e.Node)+", but an append ending at offset "+spell.Num(o.Order)+
 		" was acknowledged before this one was sent",
-		"an append ending at offset "+ledger.Num(o.Order)+" was acknowledged", "a later append received offset "+ledger.Num(result.BaseOffset),
+		"an append ending at offset "+spell.Num(o.Order)+" was acknowledged", "a later append received offset "+spell.Num(result.BaseOffset),
 		o.Called, e))
 }
 
@@ -212,7 +213,7 @@ func checkFresh(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed.Pr
 		if b, _ := o.StoredAt(result.BaseOffset, nil); b != nil && result.BaseOffset > o.Fresh {
 			return
 		}
-		what = "its batch was acknowledged at offset " + ledger.Num(result.BaseOffset) + " without being stored there"
+		what = "its batch was acknowledged at offset " + spell.Num(result.BaseOffset) + " without being stored there"
 	case wire.OutOfOrderSequenceNumber, wire.InvalidProducerEpoch, wire.UnknownProducerId:
 		if refuser := l.Log(result.Broker, pt.ID); refuser != nil && hasProducer(refuser, o.Producer, o.Fresh) {
 			return // a deposed leader may have taken a later batch first
@@ -225,7 +226,7 @@ func checkFresh(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed.Pr
 	default:
 		return
 	}
-	start := "producer " + ledger.Num(o.Producer) + " started at sequence 0 after the reset marker at offset " + ledger.Num(o.Fresh) + " of " +
+	start := "producer " + spell.Num(o.Producer) + " started at sequence 0 after the reset marker at offset " + spell.Num(o.Fresh) + " of " +
 		subject.Where()
 	produceCheck(r, l, o, result).Violated(property.FreshProducer,
 		checks.WithHarm(harm, subject.Complaint(start+", but "+what, start, what, o.Called, e)))

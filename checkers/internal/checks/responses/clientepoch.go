@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -36,13 +37,13 @@ func (clientEpochChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Re
 	if held.epoch <= cp.LeaderEpoch {
 		return
 	}
-	did := l.Name(held.client) + " received leader epoch " + ledger.Num(int64(held.epoch))
+	did := l.Name(held.client) + " received leader epoch " + spell.Num(int64(held.epoch))
 	if e.Kind == event.OffsetStored {
-		did = "group " + l.Name(held.client) + " has committed leader epoch " + ledger.Num(int64(held.epoch))
+		did = "group " + l.Name(held.client) + " has committed leader epoch " + spell.Num(int64(held.epoch))
 	}
 	subject := checks.Partition(l, symptom.EpochAhead, pt, held.cluster).Client(held.client).At(held.offset)
-	known := ledger.Num(int64(cp.LeaderEpoch))
-	r.Violated(property.ClientEpoch, subject.Complaint(did+" for offset "+ledger.Num(held.offset)+" of "+subject.Where()+
+	known := spell.Num(int64(cp.LeaderEpoch))
+	r.Violated(property.ClientEpoch, subject.Complaint(did+" for offset "+spell.Num(held.offset)+" of "+subject.Where()+
 		", but the partition's leader epoch is only "+known,
 		"the metadata log has leader epoch "+known, did, 0, e))
 }

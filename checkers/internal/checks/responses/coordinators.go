@@ -10,6 +10,7 @@ import (
 	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -102,7 +103,7 @@ func mayFollow(before, t record.Transaction) bool {
 }
 
 func describeTransaction(t record.Transaction) string {
-	partitions := ledger.Several(len(t.Partitions), "partition", "partitions")
+	partitions := spell.Several(len(t.Partitions), "partition", "partitions")
 	return fmt.Sprintf("%v for producer %d, epoch %d, with %s", t.State, t.ProducerID, t.ProducerEpoch, partitions)
 }
 
@@ -121,7 +122,7 @@ func unmarked(l *ledger.Ledger, c id.Cluster, t record.Transaction) (_ *ledger.P
 			topic := l.Topic(pt)
 			writable := topic.DesiredBy[c] < b.Committed && (topic.Desired[c] == record.WantNone || topic.Desired[c] == record.WantStopped)
 			if writable && b.Produced && b.ProducerEpoch == t.ProducerEpoch-1 {
-				return pt, l.Where(pt, c) + " has no committed marker after " + ledger.Spell(b.Batch)
+				return pt, l.Where(pt, c) + " has no committed marker after " + spell.Batch(b.Batch)
 			}
 			break
 		}

@@ -5,6 +5,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -38,9 +39,9 @@ func (transactionIsolationChecker) Observe(l *ledger.Ledger, e *event.Event, r *
 	if next := l.Was.Next; next >= s.Start && next < read.From {
 		for i := s.Position(next); i < len(s.Log) && s.Log[i].Batch.Base < read.From; i++ {
 			if b := s.Log[i].Now; b != nil && b.Transactional && !s.Hidden(b) {
-				had := "the consumer was at offset " + ledger.Num(next) + " and the log has " + ledger.Contents(b) + " from a committed transaction"
+				had := "the consumer was at offset " + spell.Num(next) + " and the log has " + spell.Contents(b) + " from a committed transaction"
 				report(readSubject(l, symptom.WithheldRecords, read, e.Node).Batch(b), had,
-					"the response started at offset "+ledger.Num(read.From), s.Log[i].Index)
+					"the response started at offset "+spell.Num(read.From), s.Log[i].Index)
 				break
 			}
 		}
@@ -51,9 +52,9 @@ func (transactionIsolationChecker) Observe(l *ledger.Ledger, e *event.Event, r *
 	r.Exercised(property.TransactionIsolation)
 	switch {
 	case read.To > l.Was.Stable:
-		stable := "the last stable offset was " + ledger.Num(l.Was.Stable) + " when " + l.Name(read.Broker) +
+		stable := "the last stable offset was " + spell.Num(l.Was.Stable) + " when " + l.Name(read.Broker) +
 			" responded, because " + s.Pinned(l.Was.Stable)
-		report(readSubject(l, symptom.UncommittedRead, read, e.Node), stable, "the consumer read up to offset "+ledger.Num(read.To), 0)
+		report(readSubject(l, symptom.UncommittedRead, read, e.Node), stable, "the consumer read up to offset "+spell.Num(read.To), 0)
 	case read.Digest != l.Was.Digest:
 		subject, fact, index := differs(s, read, readSubject(l, symptom.WrongRead, read, e.Node))
 		report(subject, fact, "the records received differ from the committed records", index)
@@ -87,8 +88,8 @@ func differs(s *ledger.Shadow, read typed.ConsumerRead, subject about.Subject) (
 		if s.Hidden(x.Batch) {
 			shows, given = symptom.UncommittedRead, " was delivered and belongs to "
 		}
-		fact = "the batch at " + ledger.Contents(x.Batch) + given + t.String() + ", which is " + t.How.String()
+		fact = "the batch at " + spell.Contents(x.Batch) + given + t.String() + ", which is " + t.How.String()
 		return subject.Shows(shows).Batch(x.Batch), fact, x.Index
 	}
-	return subject, "between offsets " + ledger.Num(read.From) + " and " + ledger.Num(read.To) + " the log holds transactional records", 0
+	return subject, "between offsets " + spell.Num(read.From) + " and " + spell.Num(read.To) + " the log holds transactional records", 0
 }

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -31,10 +32,10 @@ func (producerResetChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.
 		r.Exercised(property.ProducerReset)
 		if reset := typed.AsProducersReset(e); reset.Entries != 0 {
 			subject := checks.Replica(l, symptom.WrongProducerState, pt, e.Node).At(reset.Offset)
-			entries := ledger.Several(int64(reset.Entries), "producer state entry", "producer state entries")
+			entries := spell.Several(int64(reset.Entries), "producer state entry", "producer state entries")
 			r.Violated(property.ProducerReset, subject.Complaint(subject.Replica()+" still has "+entries+
-				" after the reset marker at offset "+ledger.Num(reset.Offset),
-				"the reset marker at offset "+ledger.Num(reset.Offset)+" clears all producer state", entries+" remained", 0, e))
+				" after the reset marker at offset "+spell.Num(reset.Offset),
+				"the reset marker at offset "+spell.Num(reset.Offset)+" clears all producer state", entries+" remained", 0, e))
 		}
 		return
 	}
@@ -55,7 +56,7 @@ func checkPhantoms(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *event
 	for _, p := range l.Logs.Report.Producers {
 		if p.Transaction >= s.Start && !s.InOpenTransaction(&record.Batch{ProducerID: p.Producer, Base: p.Transaction}) {
 			subject := checks.Replica(l, symptom.WrongProducerState, pt, e.Node).At(p.Transaction)
-			has := "an open transaction of producer " + ledger.Num(p.Producer) + " starting at offset " + ledger.Num(p.Transaction)
+			has := "an open transaction of producer " + spell.Num(p.Producer) + " starting at offset " + spell.Num(p.Transaction)
 			r.Violated(property.ProducerReset, subject.Complaint(subject.Replica()+" has "+has+" in its producer state, but not in its log",
 				"the log has no such open transaction", "the producer state has "+has, 0, e))
 		}
@@ -68,16 +69,16 @@ func checkBelowReset(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *eve
 		what := ""
 		switch {
 		case p.Last >= 0 && p.Last < s.Reset:
-			what = "state for producer " + ledger.Num(p.Producer) + ", whose last batch ends at offset " + ledger.Num(p.Last)
+			what = "state for producer " + spell.Num(p.Producer) + ", whose last batch ends at offset " + spell.Num(p.Last)
 		case l.Topology.ResetClosesTransactions && p.Transaction >= 0 && p.Transaction < s.Reset:
-			what = "an open transaction of producer " + ledger.Num(p.Producer) + " starting at offset " + ledger.Num(p.Transaction)
+			what = "an open transaction of producer " + spell.Num(p.Producer) + " starting at offset " + spell.Num(p.Transaction)
 		default:
 			continue
 		}
 		subject := checks.Replica(l, symptom.WrongProducerState, pt, e.Node).At(s.Reset)
-		r.Violated(property.ProducerReset, subject.Complaint(subject.Replica()+" has log end offset "+ledger.Num(s.End)+
+		r.Violated(property.ProducerReset, subject.Complaint(subject.Replica()+" has log end offset "+spell.Num(s.End)+
 			", past the reset marker at offset "+
-			ledger.Num(s.Reset)+", but still has "+what, "the reset marker is at offset "+ledger.Num(s.Reset), "the replica has "+what, 0, e))
+			spell.Num(s.Reset)+", but still has "+what, "the reset marker is at offset "+spell.Num(s.Reset), "the replica has "+what, 0, e))
 	}
 }
 
@@ -103,12 +104,12 @@ func checkProducerState(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *
 			if p.Epoch == int32(b.ProducerEpoch) && (p.Sequence == b.LastSequence() || corrupt) {
 				continue
 			}
-			has = "epoch " + ledger.Num(int64(p.Epoch)) + ", last sequence " + ledger.Num(int64(p.Sequence))
+			has = "epoch " + spell.Num(int64(p.Epoch)) + ", last sequence " + spell.Num(int64(p.Sequence))
 		}
 		subject := checks.Replica(l, symptom.WrongProducerState, pt, e.Node).Batch(b)
-		r.Violated(property.ProducerReset, subject.Complaint(subject.Replica()+", with log end offset "+ledger.Num(s.End)+", has "+
-			ledger.Spell(b)+" from producer "+
-			ledger.Num(b.ProducerID)+", epoch "+ledger.Num(int64(b.ProducerEpoch))+", last sequence "+ledger.Num(int64(b.LastSequence()))+
-			", but its producer state has "+has, "the log has "+ledger.Spell(b), "the producer state has "+has, s.Log[i].Index, e))
+		r.Violated(property.ProducerReset, subject.Complaint(subject.Replica()+", with log end offset "+spell.Num(s.End)+", has "+
+			spell.Batch(b)+" from producer "+
+			spell.Num(b.ProducerID)+", epoch "+spell.Num(int64(b.ProducerEpoch))+", last sequence "+spell.Num(int64(b.LastSequence()))+
+			", but its producer state has "+has, "the log has "+spell.Batch(b), "the producer state has "+has, s.Log[i].Index, e))
 	}
 }

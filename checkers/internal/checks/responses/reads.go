@@ -5,6 +5,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -36,8 +37,8 @@ func (readsChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter
 		r.Exercised(property.LinearizableLog)
 	}
 	if next > read.From {
-		report(subject(symptom.DuplicateRecord), "non-monotonic poll", "the consumer was at offset "+ledger.Num(next),
-			"the response started at offset "+ledger.Num(read.From))
+		report(subject(symptom.DuplicateRecord), "non-monotonic poll", "the consumer was at offset "+spell.Num(next),
+			"the response started at offset "+spell.Num(read.From))
 	}
 	if !l.Was.Judgeable {
 		return
@@ -50,19 +51,19 @@ func (readsChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter
 	}
 	if next >= 0 && next < read.From && i < len(s.Log) && s.Log[i].Batch.Base < read.From {
 		report(subject(symptom.SkippedRecords).Batch(s.Log[i].Batch), "poll skip",
-			"the consumer was at offset "+ledger.Num(next)+" and the log has "+ledger.Spell(s.Log[i].Batch),
-			"the response started at offset "+ledger.Num(read.From))
+			"the consumer was at offset "+spell.Num(next)+" and the log has "+spell.Batch(s.Log[i].Batch),
+			"the response started at offset "+spell.Num(read.From))
 	}
 	switch {
 	case read.To > l.Was.High:
 		report(subject(symptom.UncommittedRead), "unstable read",
-			"the high watermark is "+ledger.Num(l.Was.High), "the consumer read up to offset "+ledger.Num(read.To))
+			"the high watermark is "+spell.Num(l.Was.High), "the consumer read up to offset "+spell.Num(read.To))
 	case read.ReadCommitted && read.To > l.Was.Stable:
-		report(subject(symptom.UncommittedRead), "aborted read", "the last stable offset is "+ledger.Num(l.Was.Stable),
-			"the read_committed consumer read up to offset "+ledger.Num(read.To))
+		report(subject(symptom.UncommittedRead), "aborted read", "the last stable offset is "+spell.Num(l.Was.Stable),
+			"the read_committed consumer read up to offset "+spell.Num(read.To))
 	case read.Digest != l.Was.Digest:
 		report(subject(symptom.WrongRead), "unseen",
-			"the log has one set of batches at offsets "+ledger.Num(read.From)+" to "+ledger.Num(read.To),
+			"the log has one set of batches at offsets "+spell.Num(read.From)+" to "+spell.Num(read.To),
 			"the consumer received another")
 	}
 }
@@ -74,6 +75,6 @@ func readSubject(l *ledger.Ledger, s symptom.Symptom, read typed.ConsumerRead, c
 
 // describeRead says which offsets a consumer has read, and from which broker.
 func describeRead(l *ledger.Ledger, pt *ledger.Part, read typed.ConsumerRead, consumer id.Node) string {
-	return l.Name(consumer) + " read offsets " + ledger.Num(read.From) + " to " + ledger.Num(read.To) +
+	return l.Name(consumer) + " read offsets " + spell.Num(read.From) + " to " + spell.Num(read.To) +
 		" of " + l.Where(pt, read.Cluster) + " on " + l.Name(read.Broker)
 }

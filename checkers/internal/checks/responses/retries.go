@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -151,8 +152,8 @@ func (c *retryRecognition) judgeRefusal(l *ledger.Ledger, x retry, e *event.Even
 	}
 	subject := checks.Replica(l, symptom.RefusedWrite, l.Seek(e.Partition), x.broker).Client(e.Node).Batch(entry.Batch)
 	refused := subject.Replica() + " refused a retry of " + l.Name(e.Node) + " with OUT_OF_ORDER_SEQUENCE_NUMBER"
-	holds := "its log has that batch at " + ledger.Spell(entry.Batch) + ", among the last five of producer " +
-		ledger.Num(entry.Batch.ProducerID)
+	holds := "its log has that batch at " + spell.Batch(entry.Batch) + ", among the last five of producer " +
+		spell.Num(entry.Batch.ProducerID)
 	v := subject.Complaint("unrecognized retry: "+refused+", although "+holds, holds, refused, entry.Index, e)
 	checks.Structural(r).Violated(property.AckOffset, checks.WithHarm(property.ConsumersAffected, v))
 }

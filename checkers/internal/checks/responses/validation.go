@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -137,8 +138,8 @@ func (c *positionValidation) setEpoch(who reader, epoch int32) {
 
 func reportReadPast(l *ledger.Ledger, p position, read typed.ConsumerRead, e *event.Event, r *checks.Reporter) {
 	subject := readSubject(l, symptom.MissedTruncation, read, e.Node)
-	held := "its position followed a record of leader epoch " + ledger.Num(int64(p.epoch))
-	replaced := "the log has a record of leader epoch " + ledger.Num(int64(p.replacedIn)) + " at offset " + ledger.Num(read.From-1)
+	held := "its position followed a record of leader epoch " + spell.Num(int64(p.epoch))
+	replaced := "the log has a record of leader epoch " + spell.Num(int64(p.replacedIn)) + " at offset " + spell.Num(read.From-1)
 	sentence := "missed truncation: " + describeRead(l, l.Seek(e.Partition), read, e.Node) + ", although " + held + " and " + replaced
 	checks.Structural(r).Violated(property.ClientEpoch, subject.Complaint(sentence, held, replaced, 0, e))
 }

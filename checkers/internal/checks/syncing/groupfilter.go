@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -80,6 +81,6 @@ func (x *rejection) synced(l *ledger.Ledger, e *event.Event, offset int64, r *ch
 	if x.exclude {
 		filter = "mirror.groups.exclude"
 	}
-	what := "committed offset " + ledger.Num(offset) + " for group " + l.Name(x.group) + ", which " + filter + " now rejects"
+	what := "committed offset " + spell.Num(offset) + " for group " + l.Name(x.group) + ", which " + filter + " now rejects"
 	reportWrite(l, e, written(l, symptom.SyncOfExcluded, e).Client(x.group).At(offset), what, x.index, r)
 }

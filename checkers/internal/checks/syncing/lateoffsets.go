@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -219,11 +220,11 @@ func (x dueOffset) judge(l *ledger.Ledger, awaited awaitedOffset, r *checks.Repo
 		Client(group).At(x.original.Offset)
 	found := "no offset"
 	if x.standing.Offset >= 0 {
-		found = "offset " + ledger.Num(x.standing.Offset)
+		found = "offset " + spell.Num(x.standing.Offset)
 	}
 	committed := fmt.Sprintf("group %s has committed offset %d in %s", l.Name(group), x.original.Offset, l.Where(x.part, x.source))
 	sentence := fmt.Sprintf("%s, but still has %s in %s: no sync has copied its offset for %s", committed, found, subject.Where(),
-		ledger.SpellAge(l.Now-awaited.since))
+		spell.Age(l.Now-awaited.since))
 	facts := [2]string{committed, "it has " + found + " on the destination"}
 	v := subject.Violation(sentence, facts, [2]uint64{x.original.Index, x.standing.Index})
 	class.Violated(property.MetadataSync, checks.WithHarm(property.ConsumersAffected, v))

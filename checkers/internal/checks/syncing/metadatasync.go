@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -192,7 +193,7 @@ func (c *metadataSync) dueGrowth(l *ledger.Ledger, lists *ledger.SyncLists, src 
 	}
 	class.Exercised(property.MetadataSync)
 	if y.N < x.N {
-		names, there, here := l.Topology.Names, ledger.Several(int64(x.N), "partition", "partitions"), ledger.Num(int64(y.N))
+		names, there, here := l.Topology.Names, spell.Several(int64(x.N), "partition", "partitions"), spell.Num(int64(y.N))
 		sentence := "topic " + names.Topic(t.ID) + " has had " + there + " on " + names.Cluster(src) + " since " + x.Since.String() +
 			", but has " + here + " on the destination " + names.Cluster(lists.Cluster)
 		facts := [2]string{"the source has " + there, "the destination has " + here}

@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -84,9 +85,9 @@ func checkOtherTopics(l *ledger.Ledger, pt *ledger.Part, from id.Cluster, append
 		}
 		subject := checks.Replica(l, symptom.WrongTopic, pt, e.Node).Batch(appended.Batch)
 		where := l.Where(x, from)
-		fact := "the batch at " + ledger.Contents(appended.Batch) + " belongs to " + where
-		r.Violated(property.TopicIdentity, subject.Complaint(subject.Replica()+" appended "+ledger.Contents(appended.Batch)+" from "+where+
-			", which has a different topic id ("+ledger.Num(int64(x.ID.Topic))+", not "+ledger.Num(int64(pt.ID.Topic))+")", fact,
+		fact := "the batch at " + spell.Contents(appended.Batch) + " belongs to " + where
+		r.Violated(property.TopicIdentity, subject.Complaint(subject.Replica()+" appended "+spell.Contents(appended.Batch)+" from "+where+
+			", which has a different topic id ("+spell.Num(int64(x.ID.Topic))+", not "+spell.Num(int64(pt.ID.Topic))+")", fact,
 			subject.Replica()+" appended that batch", 0, e))
 		return
 	}

@@ -50,6 +50,7 @@ var graph = map[string][]string{
 	"checkers": slices.Concat(checking, families, []string{"checkers/internal/checks/outside", "checkers/linearize", "checkers/liveness"}),
 
 	"checkers/symptom":        {"model/id", "model/record"},
+	"checkers/spell":          {"model/id", "model/record"},
 	"checkers/outage":         {"model/event/...", "model/id"},
 	"checkers/property":       with(observed, "checkers/symptom"),
 	"checkers/internal/about": naming,
@@ -57,6 +58,7 @@ var graph = map[string][]string{
 	"checkers/liveness":       with(reporting, "checkers/internal/facts/...", "checkers/outage", "checkers/ledger"),
 
 	"checkers/internal/facts/production": {"model/id"},
+	"checkers/internal/facts/states":     {"model/record"},
 	"checkers/internal/facts/committed":  observed,
 	"checkers/internal/facts/retention":  observed,
 	"checkers/internal/facts/depend":     with(observed, facts("committed")...),
@@ -71,15 +73,15 @@ var graph = map[string][]string{
 
 	// These two judge apart from the families, so that one mistake cannot fool every judge.
 	"checkers/internal/checks/outside": slices.Concat(reporting, facts("committed", "depend"), []string{"checkers/outage"}),
-	"checkers/linearize":               slices.Concat(reporting, facts("committed"), []string{"checkers/ledger"}),
+	"checkers/linearize":               slices.Concat(reporting, facts("committed", "states"), []string{"checkers/ledger"}),
 
 	"scenarios":                         {},
 	"scenarios/runner/internal/kiptext": {"model/kip1279", "model/leader", "model/protocol"},
 	"scenarios/plan/internal/forecast":  {"model/protocol", "model/record"},
 
 	"cmd/mirrorsim": {
-		"checkers", "checkers/ledger", "checkers/linearize", "checkers/property", "cmd/mirrorsim/...", "faults", "model/id", "model/leader",
-		"model/protocol", "model/point", "model/record", "model/setting", "scenarios/...", "sim/choice",
+		"checkers", "checkers/ledger", "checkers/linearize", "checkers/property", "checkers/spell", "cmd/mirrorsim/...", "faults",
+		"model/id", "model/leader", "model/protocol", "model/point", "model/record", "model/setting", "scenarios/...", "sim/choice",
 	},
 	"cmd/mirrorsim/progress":         {},
 	"cmd/mirrorsim/internal/memory":  {},
@@ -96,7 +98,7 @@ func with(list []string, more ...string) []string { return slices.Concat(list, m
 // naming is what a package needs to name a violation, and reporting to build one.
 var (
 	naming    = with(observed, "checkers/property", "checkers/symptom")
-	reporting = with(naming, "checkers/internal/about")
+	reporting = with(naming, "checkers/internal/about", "checkers/spell")
 )
 
 // checking is the row of a family of checks.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/dustin/go-humanize/english"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/internal/lists"
@@ -33,7 +33,7 @@ func Facts(goal Goal, topics ...*Topic) string {
 		}
 	}
 	if unnamed > 0 {
-		clauses = append(clauses, ledger.Several(unnamed, "more topic is", "more topics are")+" in the way")
+		clauses = append(clauses, spell.Several(unnamed, "more topic is", "more topics are")+" in the way")
 	}
 	return strings.Join(clauses, "; ")
 }

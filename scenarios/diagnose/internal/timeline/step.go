@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
@@ -60,11 +60,11 @@ func (s *Step) text() string {
 	switch a := s.Do.(type) {
 	case *format.Wait:
 		if inDays(a.For) {
-			return "wait " + ledger.SpellAge(a.For)
+			return "wait " + spell.Age(a.For)
 		}
 	case *format.Fault:
 		if d := a.Plan.Fault.For; inDays(d) {
-			return strings.Replace(text, " for "+d.String(), " for "+ledger.SpellAge(d), 1)
+			return strings.Replace(text, " for "+d.String(), " for "+spell.Age(d), 1)
 		}
 	}
 	return text

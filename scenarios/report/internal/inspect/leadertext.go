@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
 )
@@ -57,7 +57,7 @@ func fetchedText(f *leader.Fetched) string {
 		return "no batches"
 	}
 	first, last := f.Batches[0], f.Batches[len(f.Batches)-1]
-	return fmt.Sprintf("%s, offsets %d-%d, last epoch %d", ledger.Several(len(f.Batches), "batch", "batches"),
+	return fmt.Sprintf("%s, offsets %d-%d, last epoch %d", spell.Several(len(f.Batches), "batch", "batches"),
 		first.Base, last.Last, last.LeaderEpoch)
 }
 

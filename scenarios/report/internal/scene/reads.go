@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
@@ -55,7 +55,7 @@ func (g *readLog) add(l *checkers.Ledger, line *narrate.Line) {
 		return
 	}
 	r.again += again
-	r.Remark = ", and has read " + ledger.Several(r.again, "record", "records") + " of these before"
+	r.Remark = ", and has read " + spell.Several(r.again, "record", "records") + " of these before"
 	for _, earlier := range slices.Backward(g.reads) {
 		if g.repeat == nil && earlier != r && earlier.first < poll.To && poll.To-again <= earlier.lastOffset {
 			g.original, g.repeat = earlier, r

@@ -3,8 +3,8 @@ package scene
 import (
 	"slices"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/runner"
 )
@@ -17,10 +17,10 @@ func Harm(verdicts []property.Verdict, failures []runner.Failure, table *result.
 	unmet := len(slices.DeleteFunc(slices.Clone(failures), runner.Failure.Unfinished))
 	var counts []string
 	if unmet > 0 {
-		counts = append(counts, ledger.Several(unmet, "unmet expectation", "unmet expectations"))
+		counts = append(counts, spell.Several(unmet, "unmet expectation", "unmet expectations"))
 	}
 	if unfinished := len(failures) - unmet; unfinished > 0 {
-		counts = append(counts, ledger.Several(unfinished, "unfinished step", "unfinished steps"))
+		counts = append(counts, spell.Several(unfinished, "unfinished step", "unfinished steps"))
 	}
 	return result.HarmOfRun(runner.Worst(verdicts...).Harm, table, counts...)
 }

@@ -1,4 +1,4 @@
-package ledger
+package states
 
 import "mirrorsim/model/record"
 
