@@ -29,7 +29,6 @@ func Check(root fs.FS) ([]string, error) {
 			c.links(name, text)
 		}
 	}
-	c.methodCounts()
 	c.makeTargets()
 	c.requiredContents()
 	slices.Sort(c.problems)

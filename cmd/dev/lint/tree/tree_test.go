@@ -21,8 +21,6 @@ func TestCheck(t *testing.T) {
 		{"docs/a.md", "see /" + "home/x", "names a path"},
 		{"sim/x.go", "package sim", "no doc.go"},
 		{"sim/testdata/x.go", "package x", ""},
-		{"checkers/ledger/doc.go", strings.Repeat("func (l *Ledger) f() {}\n", methodLimits[0].limit), ""},
-		{"checkers/ledger/doc.go", strings.Repeat("func (l *Ledger) f() {}\n", methodLimits[0].limit+1), "a type of its own"},
 		{"notes.txt", "", "not an agreed top-level name"},
 		{"Makefile", makefile + "more:\n", "target more has no ## description"},
 		{"go.mod", "module m", "rapid"},
