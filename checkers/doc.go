@@ -20,8 +20,10 @@
 //	property   the list of properties and the verdict types
 //	symptom    the facts of a violation
 //	ledger     the state of the clusters, and the loss report
+//	liveness   what each partition must achieve once the faults have ended
 //	linearize  an independent linearizability check
 //	outage     when each injected fault was in force
+//	spell      numbers, batches and ages in messages
 //
 // The rest is internal. internal/facts has what the ledger knows, one package for each subject. internal/checks is the framework of the
 // checkers, and its documentation shows how to write one. Below it are seven families, none of which may import another:

@@ -23,4 +23,4 @@ package faults
 //  5. Describe its effect, and the event that ends it, in scenarios/internal/strike/inforce.go. Otherwise a report leaves it out
 //     of the faults in force.
 //  6. If Kafka survives a broker that keeps the fault, make it a lasting fault too: add it to faults, and to faultsOn
-//     in scenarios/runner/internal/live. checkers/ledger/lasting.go decides what the liveness phase may then demand.
+//     in scenarios/runner/internal/live. checkers/liveness/lasting.go decides what the liveness phase may then demand.

@@ -7,8 +7,20 @@ import (
 	"mirrorsim/model/id"
 )
 
-// Clone is a copy of which neither side sees the other's events. Batches are shared, and so are the lists that are only
-// appended to, as far as they go now: both sides append behind, the clone in an array of its own.
+// Clone returns a copy of which neither side sees the other's events. The two share batches, and the lists that are only appended to.
+//
+// State that only one checker needs belongs in that checker. To add a fact that several readers share:
+//
+//  1. Add a field to the type that owns the subject, and update it in that type's fold. If a checker needs the previous value, save it in
+//     [Previous]. Deleting a topic resets a [ClusterPart], except for what afterTopicDeletion keeps.
+//  2. Isolate it in the type's unshare method. Plain values are copied with their struct. Clone a slice or map, or replace it on every
+//     change. Clip a slice that is only appended to.
+//  3. Append it in the type's appendState method if a later verdict or expectation depends on it. The search merges worlds with equal
+//     bytes, so an omitted field can hide a violation. Leave out times and event indexes, which would keep equal states apart.
+//  4. If it grows with the log, drop its old entries in Histories.forget.
+//
+// TestFingerprintHasEveryField in checkers/internal/suitetest fails until the field is appended, or listed with a reason. The tests of
+// clones see only the fields that their histories write to, so add a case to clone_test.go there.
 func (l *Ledger) Clone() *Ledger {
 	l.Share()
 	c := *l
@@ -89,7 +101,7 @@ func (l *Ledger) appendPart(dst []byte, pt *Part) []byte {
 	for _, cp := range pt.In {
 		dst = append(cp.appendState(dst), id.Bit(pt.cutSince(cp.Probe.Source, cp.Probe.Cuts)))
 	}
-	dst = l.Histories.appendFlows(dst, pt)
+	dst = l.Histories.appendFlows(dst, l, pt)
 	dst = append(pt.Loss.appendState(dst), id.Bit(pt.sides.both))
 	for i := range pt.Loss.Failovers {
 		dst = append(dst, id.Bit(pt.hasEntryOf(&pt.Loss.Failovers[i])))

@@ -33,7 +33,7 @@ func (a *audit) unmarked(marker record.Control) []LostRecord {
 }
 
 // outcomeOf returns how t has ended for a consumer of its log.
-func (a *audit) outcomeOf(t *Transaction) Ending {
+func (a *audit) outcomeOf(t *Transaction) ending {
 	if t.How == dropped && a.Topology.ResetAbortsTransactions {
 		return aborted
 	}

@@ -78,7 +78,7 @@ func (pt *Part) setFlows(c id.Cluster, sources, index uint64) {
 // reach returns, for each cluster, the last event at which damage there can have reached cluster c by the event until. It is 0 for a
 // cluster whose damage cannot. Damage travels along a chain only if the flows follow each other in time. pt may be nil.
 func (hs *Histories) reach(pt *Part, c id.Cluster, until uint64) []uint64 {
-	latest := make([]uint64, hs.ledger.Clusters)
+	latest := make([]uint64, len(pt.In))
 	latest[c] = until
 	for changed := pt != nil; changed; {
 		changed = false
@@ -92,15 +92,15 @@ func (hs *Histories) reach(pt *Part, c id.Cluster, until uint64) []uint64 {
 }
 
 // appendFlows appends, without event indexes, the ongoing flows of the partition and the amount of damage that has reached each cluster.
-func (hs *Histories) appendFlows(dst []byte, pt *Part) []byte {
+func (hs *Histories) appendFlows(dst []byte, l *Ledger, pt *Part) []byte {
 	for c := range id.Cluster(len(pt.In)) {
 		if dst = Words(dst, pt.flowingInto(c)); !hs.damaged || len(pt.flows) == 0 {
 			continue
 		}
 		for source, until := range hs.reach(pt, c, ongoing) {
 			var reached int
-			for _, stored := range hs.ledger.Parts {
-				if stored == pt || hs.ledger.Topic(stored).Internal {
+			for _, stored := range l.Parts {
+				if stored == pt || l.Topic(stored).Internal {
 					reached += committed.DamagedBy(&stored.In[source].History, until)
 				}
 			}

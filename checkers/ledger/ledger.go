@@ -49,18 +49,21 @@ type Topology struct {
 	MayLackEvents bool
 }
 
-// Ledger is one fold of a history. Every checker, wait, expectation, report and story reads it, so that they cannot
-// disagree about what happened. It holds nothing that grows with the length of the run but what was lost for good.
+// Ledger is the state of the clusters after the last event of a history. It holds nothing that grows with the length of the run, apart
+// from the records that were lost.
+//
+// Each fact belongs to one of its parts, from Metadata to Records. Anything may read a part, and only its own methods change it. A part
+// reaches the others through its pointer to the ledger, so copy a Ledger only with [Ledger.Clone], which says how to add a fact.
 type Ledger struct {
 	Topology  Topology
-	Clusters  int
+	Clusters  int         // how many there are
 	Parts     []*Part     // by slot, in the order in which they were first seen
 	Sorted    []int32     // the slots, ordered by topic and partition index
 	words     []uint32    // the id of each partition in Sorted, packed for the search
 	last      slotOf      // the partition of the last event: events of one partition come in runs
 	Now       id.Duration // of the last event
 	Outages   outage.Set  // when each injected fault was in force
-	LastEvent uint64      // of the last event
+	LastEvent uint64      // the index of the last event
 
 	Metadata   Metadata   // nodes, topics, configs, ACLs and mirrors
 	Logs       Logs       // the log of each replica
@@ -73,7 +76,6 @@ type Ledger struct {
 	Accounting Accounting // what has become of each record
 
 	Change // of the last event
-
 }
 
 // NoCluster stands for "no cluster" in tables.
@@ -85,6 +87,9 @@ type slotOf struct {
 }
 
 // Part is one partition on all clusters.
+//
+// In the comments of its types, a run is one period of mirroring, from PREPARING to STOPPED, and a stop is the failover of a partition,
+// from STOPPING to STOPPED. "The event" in the comment of a uint64 field is the index of that event in the history.
 type Part struct {
 	ID       id.Partition
 	Slot     int32

@@ -22,7 +22,7 @@ type Logs struct {
 	ledger *Ledger
 
 	brokenLogs []brokenLog   // never changed in place
-	Report     ReplicaReport // the latest
+	Report     replicaReport // the latest
 }
 
 // share marks every log as shared with a clone. It writes nothing if they are marked, so that concurrent calls only read.

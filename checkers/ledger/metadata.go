@@ -19,11 +19,11 @@ type Metadata struct {
 	ledger *Ledger
 
 	Topics      []*Topic
-	Nodes       []Node
+	Nodes       []nodeState
 	controllers []id.Node      // by cluster: the active controller as the metadata log says, id.None before the first
-	Sources     [][]id.Cluster // of mirrors: by destination cluster, then mirror; noCluster where none
+	Sources     [][]id.Cluster // of mirrors: by destination cluster, then mirror; NoCluster where none
 	acls        [][]ACLBinding // by cluster, ordered by word
-	Syncs       []MirrorSyncs  // ordered by cluster and mirror
+	Syncs       []mirrorSyncs  // ordered by cluster and mirror
 	Servers     outage.Servers // the nodes that the metadata logs have named
 	LastChange  id.Duration    // since when no node, link, registration or controller has changed
 	started     bool           // a node has started, so the initial state is complete
@@ -32,7 +32,7 @@ type Metadata struct {
 // init sets the state before the first event.
 func (md *Metadata) init(t Topology, clusters int) {
 	for _, c := range t.Cluster {
-		md.Nodes = append(md.Nodes, Node{Cluster: c})
+		md.Nodes = append(md.Nodes, nodeState{Cluster: c})
 	}
 	md.Sources = make([][]id.Cluster, clusters)
 	md.controllers = slices.Repeat([]id.Node{id.None}, clusters)
@@ -141,7 +141,7 @@ func (md *Metadata) foldMetadata(e *event.Event) {
 func (md *Metadata) foldTopicCreated(e *event.Event, c id.Cluster) {
 	created := typed.AsTopicCreated(e)
 	t := md.topicToChange(md.addTopic(created.Topic))
-	t.Partitions[c] = PartitionCount{N: uint16(created.Partitions), Since: e.At, Index: e.Index, Asked: e.At}
+	t.Partitions[c] = partitionCount{N: uint16(created.Partitions), Since: e.At, Index: e.Index, Asked: e.At}
 	t.MinISR[c], t.madeMinISR[c] = created.MinISR, created.MinISR
 	t.MirrorStates = created.Flags.Has(event.MirrorStateTopic)
 	t.Offsets = created.Flags.Has(event.ConsumerOffsetsTopic)
@@ -253,7 +253,7 @@ func replacesLeader(cause event.ChangeCause) bool {
 func (md *Metadata) foldTopicRemoved(t id.Topic, c id.Cluster) {
 	l := md.ledger
 	x := md.topicToChange(md.addTopic(t))
-	x.Desired[c], x.Mirror[c], x.configs[c], x.Partitions[c] = record.WantNone, 0, nil, PartitionCount{}
+	x.Desired[c], x.Mirror[c], x.configs[c], x.Partitions[c] = record.WantNone, 0, nil, partitionCount{}
 	for _, pt := range l.Parts {
 		if pt.ID.Topic == t {
 			l.Records.bookkeeper(pt).topicDeleting(c)

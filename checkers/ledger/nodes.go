@@ -8,7 +8,8 @@ import (
 	"mirrorsim/model/id"
 )
 
-type Node struct {
+// nodeState is what the world and the metadata log say of a node.
+type nodeState struct {
 	Cluster   id.Cluster
 	Down      bool
 	Fenced    bool          // the controller does not elect it

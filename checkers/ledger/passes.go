@@ -9,8 +9,8 @@ import (
 	"mirrorsim/model/record"
 )
 
-// MirrorSyncs are those of mirror-wide work over the topics of a mirror that heard from the source all they asked for.
-type MirrorSyncs struct {
+// mirrorSyncs are those of mirror-wide work over the topics of a mirror that heard from the source all they asked for.
+type mirrorSyncs struct {
 	cluster id.Cluster
 	mirror  id.Mirror
 	done    int
@@ -22,7 +22,7 @@ type MirrorSyncs struct {
 func (md *Metadata) foldSynced(e *event.Event, c id.Cluster) {
 	i, found := md.FindSyncs(c, e.Mirror)
 	if !found {
-		md.Syncs = slices.Insert(md.Syncs, i, MirrorSyncs{cluster: c, mirror: e.Mirror, Recent: [syncPasses]id.Duration{-1, -1, -1, -1}})
+		md.Syncs = slices.Insert(md.Syncs, i, mirrorSyncs{cluster: c, mirror: e.Mirror, Recent: [syncPasses]id.Duration{-1, -1, -1, -1}})
 	}
 	x := &md.Syncs[i]
 	x.done++
@@ -34,9 +34,9 @@ func (md *Metadata) foldSynced(e *event.Event, c id.Cluster) {
 	x.Recent[syncPasses-1] = e.At
 }
 
-// FindSyncs searches SyncPasses for a mirror.
+// FindSyncs searches Syncs for a mirror.
 func (md *Metadata) FindSyncs(c id.Cluster, m id.Mirror) (int, bool) {
-	return slices.BinarySearchFunc(md.Syncs, MirrorSyncs{cluster: c, mirror: m}, func(x, y MirrorSyncs) int {
+	return slices.BinarySearchFunc(md.Syncs, mirrorSyncs{cluster: c, mirror: m}, func(x, y mirrorSyncs) int {
 		return (int(x.cluster)-int(y.cluster))<<8 + int(x.mirror) - int(y.mirror)
 	})
 }

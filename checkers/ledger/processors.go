@@ -38,6 +38,7 @@ func (rs *Records) foldProcessors(e *event.Event) {
 	}
 }
 
+// Processor returns the processor that a client runs, or nil.
 func (rs *Records) Processor(client id.Node) *processing.App {
 	for i := range rs.apps {
 		if rs.apps[i].Client == client {

@@ -43,15 +43,7 @@ func (ls *Logs) foldReplica(e *event.Event) {
 	case event.Truncated:
 		ls.foldTruncated(pt, s, e)
 	case event.StartMoved:
-		start := typed.AsStartMoved(e).LogStart
-		l.Records.bookkeeper(pt).startMoving(e.Node, s, start)
-		if s.Compacted && s.Role == Leading {
-			s.former = formerLog{entries: slices.Clone(s.Log), start: s.Start}
-		}
-		deleted := s.moveStart(start)
-		l.Histories.track(pt, c, e).expired(s, deleted)
-		pt.In[c].noteLogStart(s)
-		l.Histories.forget(pt)
+		ls.foldStartMoved(pt, s, e)
 	case event.Compacted:
 		l.Records.bookkeeper(pt).compacting(c, s, typed.AsCompacted(e))
 		ls.foldCompacted(pt, c, s, typed.AsCompacted(e))
@@ -85,6 +77,20 @@ func (ls *Logs) foldReplica(e *event.Event) {
 	if pt.In[c].wasCorrupt {
 		s.endRemovedCorruptions(l.Outages, e)
 	}
+}
+
+// foldStartMoved advances the log start offset of s, and forgets what no replica has any more.
+func (ls *Logs) foldStartMoved(pt *Part, s *Shadow, e *event.Event) {
+	l := ls.ledger
+	c, start := l.Cluster(e.Node), typed.AsStartMoved(e).LogStart
+	l.Records.bookkeeper(pt).startMoving(e.Node, s, start)
+	if s.Compacted && s.Role == Leading {
+		s.former = formerLog{entries: slices.Clone(s.Log), start: s.Start}
+	}
+	deleted := s.moveStart(start)
+	l.Histories.track(pt, c, e).expired(s, deleted)
+	pt.In[c].noteLogStart(s)
+	l.Histories.forget(pt)
 }
 
 // foldEpochAdded adds an entry to the leader epoch cache of s. Was.Epoch is the previous entry, or NoEpoch if the entry is rebuilt

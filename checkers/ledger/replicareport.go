@@ -7,7 +7,7 @@ import (
 )
 
 // add applies one event of a replica's report. ReplicaReported starts the report, and says how many entries follow.
-func (r *ReplicaReport) add(e *event.Event) {
+func (r *replicaReport) add(e *event.Event) {
 	switch e.Kind {
 	case event.ReplicaReported:
 		report := typed.AsReplicaReported(e)
@@ -37,10 +37,10 @@ func (r *ReplicaReport) add(e *event.Event) {
 }
 
 // Complete tells whether the last entry of node n's report has come.
-func (r *ReplicaReport) Complete(n id.Node) bool { return r.node == n && r.waits == 0 }
+func (r *replicaReport) Complete(n id.Node) bool { return r.node == n && r.waits == 0 }
 
-// ReplicaReport is what a replica says of itself: its events stand together in the history.
-type ReplicaReport struct {
+// replicaReport is what a replica says of itself: its events stand together in the history.
+type replicaReport struct {
 	node      id.Node
 	Epochs    []Epoch
 	Producers []ProducerEntry

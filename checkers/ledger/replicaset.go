@@ -67,7 +67,7 @@ func (r replicaSet) hasController(broker id.Node) bool {
 	if controller == id.None {
 		return true
 	}
-	log := slices.IndexFunc(r.ledger.Metadata.Nodes, func(n Node) bool { return n.MetadataLog && n.Cluster == r.cluster })
+	log := slices.IndexFunc(r.ledger.Metadata.Nodes, func(n nodeState) bool { return n.MetadataLog && n.Cluster == r.cluster })
 	return r.connected(controller, broker) && r.connected(controller, id.Node(log)) && r.hasMajority(controller)
 }
 

@@ -251,7 +251,7 @@ func (x *Losses) committedAtSource(c id.Cluster, s *Shadow) {
 }
 
 // outcome is how the transaction of y stands in the log; open if the log knows nothing of it.
-func (s *Shadow) outcome(y *turned) Ending {
+func (s *Shadow) outcome(y *turned) ending {
 	for i := len(s.Ended) - 1; i >= 0 && s.Ended[i].marker > y.first; i-- {
 		if y.is(&s.Ended[i]) {
 			return s.Ended[i].How

@@ -122,7 +122,7 @@ func (ms *Mirrors) IsLoop(pt *Part, c id.Cluster) bool {
 }
 
 // Upstream is the cluster of which cluster c mirrors the partition, as it answers a lookup (D20): a mirror that is not to be stopped is
-// active, whatever is stored of it, and another one until STOPPED is stored. It is noCluster if c mirrors it of none.
+// active, whatever is stored of it, and another one until STOPPED is stored. It is NoCluster if c mirrors it of none.
 func (ms *Mirrors) Upstream(pt *Part, c id.Cluster) id.Cluster {
 	topic, state := ms.ledger.Topic(pt), pt.In[c].State
 	want := topic.Desired[c]

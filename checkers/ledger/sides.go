@@ -39,7 +39,7 @@ func (ms *Mirrors) weighSides(pt *Part) {
 }
 
 // OtherWritable is the source of a mirror that cluster c has, or once had, of pt and on which pt is writable now;
-// noCluster if there is none.
+// NoCluster if there is none.
 func (ms *Mirrors) OtherWritable(pt *Part, c id.Cluster) id.Cluster {
 	for i := range pt.In[c].Mirrors {
 		if s := ms.ledger.Metadata.SourceCluster(c, pt.In[c].Mirrors[i].Mirror); s != NoCluster && ms.ledger.PartWritable(pt, s) {

@@ -11,7 +11,7 @@ import (
 // Topic holds what is known of a topic: by cluster what the controller wants, by node what a broker has seen of it.
 type Topic struct {
 	ID           id.Topic
-	Partitions   []PartitionCount // by cluster
+	Partitions   []partitionCount // by cluster
 	Internal     bool             // __mirror_state, __transaction_state or __consumer_offsets
 	MirrorStates bool             // __mirror_state
 	Offsets      bool             // __consumer_offsets
@@ -29,9 +29,9 @@ type Topic struct {
 	shared       bool             // a clone has the same topic
 }
 
-// PartitionCount is how many partitions a topic has on a cluster, since when, which event said so, and when a user asked for
+// partitionCount is how many partitions a topic has on a cluster, since when, which event said so, and when a user asked for
 // it last.
-type PartitionCount struct {
+type partitionCount struct {
 	N     uint16
 	Since id.Duration
 	Index uint64
@@ -65,7 +65,7 @@ func (md *Metadata) newTopic(t id.Topic) *Topic {
 	return &Topic{ID: t, Desired: make([]record.Desired, l.Clusters),
 		Mirror: make([]id.Mirror, l.Clusters), Seen: make([]record.Desired, len(md.Nodes)), MinISR: make([]uint8, l.Clusters),
 		madeMinISR: make([]uint8, l.Clusters), configs: make([]topicConfigs, l.Clusters),
-		Partitions: make([]PartitionCount, l.Clusters), DesiredAt: make([]id.Duration, l.Clusters), DesiredBy: make([]uint64, l.Clusters)}
+		Partitions: make([]partitionCount, l.Clusters), DesiredAt: make([]id.Duration, l.Clusters), DesiredBy: make([]uint64, l.Clusters)}
 }
 
 // topicToChange is the topic at i, which no clone shares any more.

@@ -11,19 +11,19 @@ import (
 	"mirrorsim/model/record"
 )
 
-// Ending is how a transaction ended in one log.
-type Ending uint8
+// ending is how a transaction ended in one log.
+type ending uint8
 
 // The endings. A transaction that a reset has dropped (D21) was neither committed nor aborted by anybody.
 const (
-	open Ending = iota
+	open ending = iota
 	committedTxn
 	aborted
 	dropped
 )
 
 // String is the word for people.
-func (x Ending) String() string {
+func (x ending) String() string {
 	return [...]string{"open", "committed", "aborted", "dropped by a reset"}[x]
 }
 
@@ -38,7 +38,7 @@ type Transaction struct {
 	below          bool        // a reset stands above first, so that a new batch of that id is of another transaction
 	firstCompacted bool        // its first batch was compacted away before the log start offset passed it
 	marker         int64       // the offset of the batch that ended it; -1 while it is open
-	How            Ending
+	How            ending
 }
 
 // Producer returns the producer id.
@@ -94,7 +94,7 @@ func (s *Shadow) endedBy(b *record.Batch) int {
 	return best
 }
 
-func (s *Shadow) endTransaction(i int, marker int64, how Ending) {
+func (s *Shadow) endTransaction(i int, marker int64, how ending) {
 	x := s.Open[i]
 	s.Open = slices.Delete(s.Open, i, i+1)
 	x.marker, x.How = marker, how

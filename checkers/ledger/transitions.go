@@ -172,7 +172,7 @@ func (ms *Mirrors) beginStop(pt *Part, c id.Cluster, start stopStart) {
 	pt.In[c].beginStop(start, sourceEpoch)
 }
 
-// RunningFrom is the source of the mirror that cluster c runs for the partition, noCluster if it runs none.
+// RunningFrom is the source of the mirror that cluster c runs for the partition, NoCluster if it runs none.
 func (ms *Mirrors) RunningFrom(cp *ClusterPart, c id.Cluster) id.Cluster {
 	for i := range cp.Mirrors {
 		if s := cp.Mirrors[i].state; followsSource(s) || s == record.Stopping || s == record.Failed {

@@ -36,7 +36,7 @@ func QuietFrom(l *ledger.Ledger, hint uint) (quiet bool, next uint) {
 
 // unsettledPart is a partition that still has work to do on one cluster.
 type unsettledPart struct {
-	position uint // in Ledger.Index
+	position uint // in Ledger.Sorted
 	part     *ledger.Part
 	cluster  id.Cluster
 	why      string

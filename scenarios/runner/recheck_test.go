@@ -9,7 +9,7 @@ import (
 	"mirrorsim/scenarios/generate"
 )
 
-// After every turn of a run, the fast predicate gives the answer of Ledger.Quiet, from the run's own hint and from any other.
+// After every turn of a run, the fast predicate gives the answer of liveness.Quiet, from the run's own hint and from any other.
 func TestIsQuietAgreesWithQuiet(t *testing.T) {
 	const seeds = 4
 	var quietTurns, busyTurns, resumedTurns int
@@ -37,7 +37,7 @@ func TestIsQuietAgreesWithQuiet(t *testing.T) {
 	}
 }
 
-// checkQuiet compares the answers at one moment, and returns that of Ledger.Quiet.
+// checkQuiet compares the answers at one moment, and returns that of liveness.Quiet.
 func checkQuiet(t *testing.T, r *Execution, seed uint64) bool {
 	t.Helper()
 	l := r.Ledger()

@@ -30,7 +30,7 @@ func QuietSource(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, h *ledger.
 		s.LastStable() == s.End
 }
 
-// StandingBroker returns the broker whose log Ledger.StandingLog returns, or id.None.
+// StandingBroker returns the broker whose log Logs.OfCluster returns, or id.None.
 func StandingBroker(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) id.Node {
 	if n := slices.Index(pt.Replicas, l.Logs.OfCluster(pt, c)); n >= 0 {
 		return id.Node(n)

@@ -32,7 +32,7 @@ func TestLedgerMethodsAcceptEveryKind(t *testing.T) {
 			}
 		}
 		if l.Mirrors.IsStaleCommit(ClusterB, &e) && k.Group() != event.MirrorEvents {
-			t.Errorf("ToldLate is true of a %v", k)
+			t.Errorf("IsStaleCommit is true of a %v", k)
 		}
 		if c := l.ClusterOfEvent(&e); c != ClusterB {
 			t.Errorf("a %v of b0 is in cluster %d", k, c)

@@ -53,14 +53,14 @@ var fieldRules = []rule{
 
 	{omitted, "a virtual time: worlds that differ only in times are merged by design", `
 		Ledger.Now Metadata.LastChange Servers.changed spread.known spread.clearFrom spread.slowness
-		Topic.DesiredAt PartitionCount.Since PartitionCount.Asked TopicConfig.Since TopicConfig.Asked
-		ACLBinding.Since ACLBinding.Asked MirrorSyncs.Recent retry.Since retry.undisturbed sides.since sides.total Transaction.at
+		Topic.DesiredAt partitionCount.Since partitionCount.Asked TopicConfig.Since TopicConfig.Asked
+		ACLBinding.Since ACLBinding.Asked mirrorSyncs.Recent retry.Since retry.undisturbed sides.since sides.total Transaction.at
 		Writes.Timeouts Entry.AppendedAt Shadow.TruncatedAt Write.Timestamp Event.At proposal.at Origin.At
 		Outage.Since Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at
 		rejection.since awaitedOffset.since mirrorRun.at mirrorRun.known staleWrite.at departureFromFailed.At`},
 	{omitted, "an event index: worlds that differ only in indexes are merged by design", `
 		Ledger.LastEvent Outage.Began GroupReads.began noOpenTransaction.began
-		Topic.DesiredBy PartitionCount.Index TopicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended Transaction.Index
+		Topic.DesiredBy partitionCount.Index TopicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended Transaction.Index
 		CommittedLog.ExcusedAt MirrorRun.Began MirrorRun.eraIndex MirrorRun.EndedBy stop.stepped Removal.earlier.Index
 		Failover.began Write.Appended owedRecord.Committed drop.Index row.detected Event.Index Origin.Event
 		cleanSwitch.index failedWrite.index clamp.index groupCommit.index entryHistory.forgotten entryHistory.highestAt removal.by
@@ -71,11 +71,11 @@ var fieldRules = []rule{
 	{omitted, "it points back to the ledger", `
 		Metadata.ledger Logs.ledger Clients.ledger Groups.ledger Histories.ledger Mirrors.ledger Production.ledger Records.ledger Accounting.ledger`},
 	{omitted, "the same in every world of a search", `
-		Ledger.Topology Node.Cluster Suite.byKind Reporter.selected`},
+		Ledger.Topology Ledger.Clusters nodeState.Cluster Suite.byKind Reporter.selected`},
 	{omitted, "set when the run ends, and no world is compared after that", `
 		Suite.finished Suite.lived Suite.accepted`},
 	{omitted, "written and read within one step of the world", `
-		Ledger.Change Logs.Report Node.States client.polled Reporter.unlocated row.last
+		Ledger.Change Logs.Report nodeState.States client.polled Reporter.unlocated row.last
 		factReader.appended factReader.accepted factReader.committed factReader.responded`},
 	{omitted, "it only saves work or memory", `
 		Ledger.last Topic.shared Shadow.shared factReader.shared newestLeader.confirmed receipts.widest member.checked member.checkedTo`},

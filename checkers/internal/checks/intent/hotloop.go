@@ -132,7 +132,7 @@ func electsLeader(e *event.Event) bool {
 	return cause == event.CleanElection || cause == event.UncleanElection
 }
 
-// triesOn is the cluster on which e tells of an attempt, noCluster where it tells of none. A client's home is not where it tries.
+// triesOn is the cluster on which e tells of an attempt, ledger.NoCluster where it tells of none. A client's home is not where it tries.
 func triesOn(l *ledger.Ledger, e *event.Event) id.Cluster {
 	switch e.Kind {
 	case event.FetchAnswered:
