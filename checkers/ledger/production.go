@@ -121,6 +121,34 @@ func (pr *Production) recordTopicDeletion(pt *Part, c id.Cluster) {
 
 // foldProductionNamed applies the operator's statement that a topic is in production on cluster c.
 func (pr *Production) foldProductionNamed(c id.Cluster, topic id.Topic) {
+	for _, t := range pr.ledger.Metadata.Topics {
+		if t.ID == topic || pr.isReplacedBy(t, c, topic) {
+			pr.name(c, t.ID)
+		}
+	}
+}
+
+// isReplacedBy reports whether the clients of t move when the operator names its namesake on cluster c. Clients know a topic by its name,
+// so they do if a mirror leads from t to c, unless the namesake serves clients of its own: it has records, and the mirror leaves t out.
+func (pr *Production) isReplacedBy(t *Topic, c id.Cluster, namesake id.Topic) bool {
+	l := pr.ledger
+	if names := l.Topology.Names; t.Partitions[c].N > 0 || names.BaseName(t.ID) != names.BaseName(namesake) {
+		return false
+	}
+	inUse := slices.ContainsFunc(l.Parts, func(pt *Part) bool {
+		log := l.Logs.OfCluster(pt, c)
+		return pt.ID.Topic == namesake && log != nil && log.End > 0
+	})
+	for m, source := range l.Metadata.Sources[c] {
+		if source != NoCluster && t.Partitions[source].N > 0 && (!inUse || pr.selects(inclusion{c, id.Mirror(m), t.ID}, pr.moment+1)) {
+			return true
+		}
+	}
+	return false
+}
+
+// name puts a topic in production on cluster c.
+func (pr *Production) name(c id.Cluster, topic id.Topic) {
 	l := pr.ledger
 	parts := slices.DeleteFunc(slices.Clone(l.Parts), func(pt *Part) bool { return pt.ID.Topic != topic })
 	for _, pt := range parts { // before any is named, which would look like a failover that the others have missed

@@ -95,3 +95,9 @@ func (rs *Records) inheritedConfig(pt *Part, c, source id.Cluster, key record.Co
 	}
 	return theirs
 }
+
+// TombstoneExpires reports whether the cleaner of cluster c can remove a tombstone of that age, if a write has followed it at once.
+func (t *Topic) TombstoneExpires(c id.Cluster, age id.Duration) bool {
+	age -= id.Duration(t.Config(c, record.MinCompactionLagMs).Number) * id.Millisecond
+	return t.policy(c).Compacts() && retention.TombstoneExpired(t.Config(c, record.DeleteRetentionMs).value(), age)
+}

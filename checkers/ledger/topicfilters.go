@@ -69,14 +69,22 @@ func (pr *Production) topicFilterAt(of inclusion, exclude bool, at production.Mo
 // covered t then, whatever they became later. A failover by exclusion moves only the topics that the same change has excluded.
 func (pr *Production) movesWith(t id.Topic, f Failover, failedOver id.Topic) bool {
 	of := inclusion{f.Destination, f.Mirror, t}
+	cause, _ := pr.topicFilterAt(inclusion{f.Destination, f.Mirror, failedOver}, true, f.moment)
 	include, known := pr.topicFilterAt(of, false, f.moment)
+	if !known || cause.rejectedAt == 0 {
+		return pr.selects(of, f.moment)
+	}
+	exclude, _ := pr.topicFilterAt(of, true, f.moment)
+	return include.passes && exclude.rejectedAt == cause.rejectedAt
+}
+
+// selects reports whether both topic lists of a mirror let a topic through, for a step of a timeline at the given moment.
+func (pr *Production) selects(of inclusion, at production.Moment) bool {
+	include, known := pr.topicFilterAt(of, false, at)
 	if !known {
 		return slices.Contains(pr.inclusions, of)
 	}
-	exclude, known := pr.topicFilterAt(of, true, f.moment)
-	if cause, _ := pr.topicFilterAt(inclusion{f.Destination, f.Mirror, failedOver}, true, f.moment); cause.rejectedAt > 0 {
-		return include.passes && exclude.rejectedAt == cause.rejectedAt
-	}
+	exclude, known := pr.topicFilterAt(of, true, at)
 	return include.passes && (!known || exclude.passes)
 }
 

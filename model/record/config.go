@@ -43,7 +43,7 @@ const (
 	localRetentionMs
 	maxCompactionLagMs
 	minCleanableDirtyRatio
-	minCompactionLagMs
+	MinCompactionLagMs
 	preallocate
 	remoteCopyLagBytes
 	remoteCopyLagMs
@@ -106,7 +106,7 @@ var configKinds = [ConfigKeys]configKind{
 	localRetentionMs:         {name: "local.retention.ms", least: -2},
 	maxCompactionLagMs:       {name: "max.compaction.lag.ms", least: 1},
 	minCleanableDirtyRatio:   {name: "min.cleanable.dirty.ratio", ratio: true},
-	minCompactionLagMs:       {name: "min.compaction.lag.ms"},
+	MinCompactionLagMs:       {name: "min.compaction.lag.ms"},
 	preallocate:              {name: "preallocate", words: booleans},
 	remoteCopyLagBytes:       {name: "remote.copy.lag.bytes", least: -1},
 	remoteCopyLagMs:          {name: "remote.copy.lag.ms", least: -1},

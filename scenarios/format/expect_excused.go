@@ -40,6 +40,7 @@ func NamedHarms() []string {
 	return []string{
 		"marker-expired", "tombstone-expired", "deletion-undone", "offsets-reused", "member-rejoined", "transactional-id-blocked",
 		"ends-unwritable", "partition-failed", "partition-paused", "request-failed", "config-missed", "avoidable-loss", "default-reset",
+		"production-moved",
 	}
 }
 

@@ -16,9 +16,7 @@ var faultModelConfigs = []record.ConfigKey{
 }
 
 // expiryConfigs decide together what expires, so a topic gets several of them at once.
-var expiryConfigs = []record.ConfigKey{record.CleanupPolicy, record.RetentionMs, record.DeleteRetentionMs, minCompactionLag}
-
-var minCompactionLag, _ = record.ParseConfigKey("min.compaction.lag.ms")
+var expiryConfigs = []record.ConfigKey{record.CleanupPolicy, record.RetentionMs, record.DeleteRetentionMs, record.MinCompactionLagMs}
 
 // varyConfigs gives topics configs from the start, and changes some of them during the run.
 func (p *varyPass) varyConfigs() {

@@ -15,7 +15,7 @@ import (
 // standby is a cluster whose mirror of a topic has production as its source when the run ends.
 type standby struct {
 	Cluster string `json:"cluster"`
-	State   string `json:"state"`  // running; or down, failed, paused or stopped if one of its partitions is
+	State   string `json:"state"`  // running; or down, failed, not started, paused or stopped if one of its partitions is
 	Behind  int    `json:"behind"` // the records in production's logs that it has yet to copy and commit, with their markers
 
 	BelowMinISR bool `json:"below_min_isr,omitempty"` // in one of its partitions, whose high watermark then stands still
@@ -80,6 +80,8 @@ func (b *builder) stateOfCopy(pt *ledger.Part, c id.Cluster) string {
 		return "paused"
 	case b.l.State(c, pt.ID) == record.Failed:
 		return "failed"
+	case cp.Registered && !cp.Mirrored:
+		return "not started"
 	}
 	return running
 }

@@ -177,7 +177,7 @@ func (b *builder) production(reports []*ledger.LossReport) []id.Cluster {
 		clusters = []id.Cluster{r.Authority}
 	case !r.Decided: // no mirror has moved it
 		for c, cp := range b.l.Seek(r.Partition).In {
-			if cp.Registered && !cp.Mirrored {
+			if cp.Registered && !cp.Mirrored && !timeline.Follows(b.l.Desired(id.Cluster(c), r.Partition)) {
 				clusters = append(clusters, id.Cluster(c))
 			}
 		}

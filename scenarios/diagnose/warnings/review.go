@@ -35,6 +35,8 @@ type Review struct {
 	cleanings    cleanings
 	filters      filters
 	patternStops patternStops
+	exclusions   vainExclusions
+	tombstones   overdueTombstones
 
 	// Harm.
 	losses       losses
@@ -49,6 +51,7 @@ type Review struct {
 	endings      endings
 	configs      configs
 	acls         acls
+	moves        unaskedMoves
 
 	// Differences between the model and real brokers.
 	unreliableStops   unreliableStops
@@ -89,6 +92,8 @@ func New(tl *timeline.Timeline, tracker *obstacles.Tracker, thorough bool) *Revi
 	r.commands = commands{subject: s, paused: map[id.Node][]*format.Step{}, runs: map[clientOn]bool{}}
 	r.cleanings = cleanings{subject: s, compacted: map[place]bool{}}
 	r.filters = filters{subject: s}
+	r.exclusions = vainExclusions{subject: s}
+	r.tombstones = overdueTombstones{subject: s}
 	r.patternStops = patternStops{subject: s, unreliableStops: &r.unreliableStops, sentAt: map[uint32]uint64{}}
 
 	r.losses = losses{subject: s, counted: map[countedLoss]bool{}, allowed: map[string]func(expect.Breach) bool{}}
@@ -103,6 +108,7 @@ func New(tl *timeline.Timeline, tracker *obstacles.Tracker, thorough bool) *Revi
 	r.endings = endings{subject: s, accepted: map[hangingTransaction]bool{}}
 	r.configs = configs{subject: s, accepted: map[missedChange]bool{}}
 	r.acls = acls{subject: s}
+	r.moves = unaskedMoves{subject: s, sentAt: map[uint32]uint64{}, changedAt: map[topicOn]uint64{}}
 
 	r.unreliableStops = unreliableStops{subject: s, exitsInOutage: map[topicInMirror]exit{}}
 	r.autoCreations = autoCreations{subject: s, commands: &r.commands}
@@ -137,6 +143,8 @@ func (r *Review) Observe(e *event.Event) {
 	r.setbacks.observe(e)
 	r.failures.observe(e)
 	r.patternStops.observe(e)
+	r.moves.observe(e)
+	r.tombstones.observe(e)
 	r.faults.observe(e)
 	r.brokerOutages.observe(e)
 }
@@ -152,6 +160,7 @@ func (r *Review) Step(note runner.Note) {
 		r.commands.stepBegun(n.Step.Do)
 		r.autoCreations.stepBegun(n.Step.Do)
 		r.cleanings.stepBegun(n.Step.Do)
+		r.exclusions.stepBegun(n.Step)
 	case runner.StepPerformed:
 		r.cleanings.stepPerformed(n.Do)
 	case runner.StepCompleted:
@@ -244,6 +253,7 @@ func (r *Review) Finish(table func() *result.Table, julySteps []july.Step) ([]Wa
 	unwritable = append(unwritable, r.outages.checkUnwritableTopics(unwritable)...)
 	unwritable = append(unwritable, r.outages.checkUnfinishedStops(unwritable)...)
 	r.patternStops.check()
+	r.exclusions.check()
 	r.scenario.checkHolds(outcome)
 	r.scenario.checkExcuses(outcome)
 	r.expectations.checkScenario(outcome)

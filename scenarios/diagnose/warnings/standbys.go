@@ -8,13 +8,13 @@ import (
 	"mirrorsim/scenarios/diagnose/internal/obstacles"
 )
 
-// finalStandstill is a topic whose mirror on a cluster is failed or paused after the last step. One partition is enough to show it.
+// finalStandstill is a topic whose mirror on a cluster copies nothing after the last step. One partition is enough to show it.
 type finalStandstill struct {
 	topicOn
-	state record.State // record.Failed or record.Paused
+	state record.State // any but record.Mirroring
 }
 
-// checkStandbys warns of each topic whose mirror from production is paused or failing when the run ends, so that it protects no new record.
+// checkStandbys warns of each topic whose mirror from production copies nothing when the run ends, so that it protects no new record.
 // A failure that is not retried has been checked already. A mirror from an old source is only a standby that was not restored.
 func (f *failures) checkStandbys() {
 	var warned []finalStandstill
@@ -31,7 +31,8 @@ func (f *failures) checkStandbys() {
 	}
 }
 
-// standstillAt reports whether a mirror is paused, or has failed and not fetched since. Its retries pass through MIRRORING.
+// standstillAt reports whether a mirror is paused, has failed and not fetched since, or has not reached the MIRRORING that was asked for.
+// The retries of a failed one pass through MIRRORING.
 func (f *failures) standstillAt(at place) (_ record.State, still bool) {
 	l := f.run.Ledger()
 	if !l.Seek(at.Partition).In[at.Cluster].Registered {
@@ -41,8 +42,11 @@ func (f *failures) standstillAt(at place) (_ record.State, still bool) {
 	case record.WantPaused:
 		return record.Paused, true
 	case record.WantMirroring:
-		failing := l.State(at.Cluster, at.Partition) == record.Failed || f.run.timeline.Mirrors.IsRetrying(at)
-		return record.Failed, failing && !f.hasFailedForGood(at) && !f.needsOnlyRecover(at)
+		state := l.State(at.Cluster, at.Partition)
+		if state == record.Failed || f.run.timeline.Mirrors.IsRetrying(at) {
+			return record.Failed, !f.hasFailedForGood(at) && !f.needsOnlyRecover(at)
+		}
+		return state, state != record.Mirroring
 	}
 	return record.Unknown, false
 }
@@ -50,9 +54,12 @@ func (f *failures) standstillAt(at place) (_ record.State, still bool) {
 func (f *failures) warnOfStandstill(at place, state record.State) {
 	tp := f.run.tpOf(at)
 	kind, d := PartitionPaused, diagnosis{symptom: "ends PAUSED, so the standby gets no new records", remedy: "add a `resume` of the topic"}
-	if state == record.Failed {
-		why := obstacles.Explain(obstacles.EndHealthy, f.run.obstacles.OfPartition(at.Cluster, at.Partition))
-		kind, d = PartitionFailed, explained("ends failed, so the standby gets no new records", why)
+	if f.run.Ledger().Desired(at.Cluster, at.Partition) == record.WantMirroring {
+		symptom := "ends failed, so the standby gets no new records"
+		if state != record.Failed {
+			symptom = "is to mirror, but ends " + state.Name(f.run.Layout().Names) + ", so the standby gets no new records"
+		}
+		kind, d = PartitionFailed, explained(symptom, obstacles.Explain(obstacles.EndHealthy, f.run.obstacles.OfPartition(at.Cluster, at.Partition)))
 	}
 	f.warn.harm(kind, 0, tp.Cluster+"/"+tp.Topic, f.warn.acceptedAtEnd(d, stateLine(tp, state)))
 }
@@ -65,8 +72,8 @@ func (f *failures) acceptStandstill(line metLine) {
 	}
 	state := record.Failed
 	tp, shows := expectedToFail(line.Expectation)
-	if is, ok := expectedState(line.Expectation); ok && is.State == record.Paused {
-		tp, state, shows = is.TP, record.Paused, true
+	if is, ok := expectedState(line.Expectation); ok {
+		tp, state, shows = is.TP, is.State, true
 	}
 	if !shows {
 		return

@@ -44,6 +44,7 @@ const (
 	ReadAgain       Kind = "read-again"       // a group has read records twice, and no line counts them
 	Duplicates      Kind = "duplicates"       // a log has records twice, and no line counts them
 	WrongResults    Kind = "wrong-results"    // a processor does not have one result for each input, and no line allows that
+	ProductionMoved Kind = "production-moved" // a request that was repeated, or that promoted nothing, has moved production
 	PartitionPaused Kind = "partition-paused" // a standby of production ends PAUSED, and no final expectation says so
 )
 

@@ -71,8 +71,6 @@ func configuredLimit(t *ledger.Topic, c id.Cluster, key record.ConfigKey, kafkaD
 	return kafkaDefault
 }
 
-var minCompactionLag, _ = record.ParseConfigKey("min.compaction.lag.ms")
-
 // scanRecords applies retention.ms to the leader's log. Its followers take its log start offset.
 func (found *findings) scanRecords(r Run, pt *ledger.Part, c id.Cluster) {
 	l, leader := r.Ledger(), pt.In[c].Leader
@@ -104,7 +102,7 @@ func (k *Clock) scanCompacted(r Run, pt *ledger.Part, c id.Cluster, found *findi
 			continue
 		}
 		policy := policy{
-			Lag:                 configuredLimit(topic, c, minCompactionLag, 0),
+			Lag:                 configuredLimit(topic, c, record.MinCompactionLagMs, 0),
 			KeepsFailoverValues: !r.Layout().Scenario.Clusters[c].Unmodified && r.Layout().Protocol.KeepsFailoverValues(),
 			Limit: func(b *record.Batch, since id.Duration) id.Duration {
 				if limit, cleaned := k.horizons.limitOf(c, topic.ID, log.At(b.Base).Index, since); cleaned {

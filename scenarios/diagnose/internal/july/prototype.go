@@ -62,7 +62,7 @@ func NewWatcher(t *timeline.Timeline) *Watcher {
 	watch(format.StateISRChanged, stateISR, stateISR.hitsFirstBroker, canShrinkISR)
 	watch(format.PartialSync, &partlySyncedGroups{scenario: scenario, synced: map[timeline.GroupOffset]bool{}},
 		isOneOf[*format.Consume, *format.Process])
-	watch(format.ExclusionCleared, &liftedExclusions{run: t.Run, scenario: scenario, changed: map[format.MirrorRef][]string{}}, anyAction)
+	watch(format.ExclusionCleared, &liftedExclusions{run: t.Run, scenario: scenario, changed: map[format.MirrorRef]format.Mirror{}}, anyAction)
 	watch(format.SourceStartAbove, &overtakenCopies{answered: map[timeline.Replica]sourceAnswer{}},
 		isOneOf[*format.DeleteRecords, *format.Retention], anyAction)
 	if !protocol.SyncsStopped() {

@@ -23,6 +23,8 @@ type Requests struct {
 	stops   map[uint32]bool    // the admin operations that stop topics
 	failed  map[uint32]bool    // those that have returned an error
 	written map[TopicOn]uint64 // the event of the latest acknowledged write
+
+	creditedAt uint64 // the event of the last of the changes
 }
 
 // desiredBy has the desired state that each request aims at.
@@ -85,8 +87,23 @@ func (r *Requests) credit(e *event.Event) {
 		}
 	}
 	if credited.op != 0 {
-		r.changes = append(r.changes, credited)
+		r.changes, r.creditedAt = append(r.changes, credited), e.Index
 	}
+}
+
+// LateAsker returns the request that has caused the latest event e, if it had returned before. Otherwise it returns nil.
+func (r *Requests) LateAsker(e *event.Event) *calls.Call {
+	if len(r.changes) == 0 {
+		return nil
+	}
+	if last := r.changes[len(r.changes)-1]; last.late && r.creditedAt == e.Index {
+		for _, call := range r.run.Calls().All() {
+			if call.Op == last.op {
+				return call
+			}
+		}
+	}
+	return nil
 }
 
 // asksFor reports whether e is a change that a asks for. It knows the requests for which isTracked is true.
