@@ -9,12 +9,14 @@ import (
 type Change struct {
 	Was Previous
 
-	// Cut has the log entries that a Truncated or Recovered event has removed. After a Compacted or Refilled event, it has the entries as
-	// they were before.
+	// Cut has the log entries that a Truncated or Recovered event has removed. A log that restarts empty loses the entries below its new end
+	// too. After a Compacted or Refilled event, it has the entries as they were before.
 	Cut []Entry
 	// Missing has the committed batches that the event has shown to be lost: unexplained, or acknowledged and removed by a fault.
+	// An election or a change of a log can show that. The records that a failover or failback costs are in [LossReport] instead.
 	Missing []MissingBatch
-	// Transitions has the StateStored events whose mirror states have taken effect with the event.
+	// Transitions has the StateStored events whose mirror states have taken effect with the event. Read each with
+	// typed.AsStateStored.
 	Transitions []event.Event
 
 	// Expired says that a leader has moved its log start offset only past records that were older than its cluster's retention.ms.

@@ -4,7 +4,8 @@
 // # Reading the ledger
 //
 // [Ledger.Fold] applies one event. A checker or custom invariant is called after that, and sees the state after the event. It must not
-// change the ledger, or keep a pointer into it. Below, c is a cluster, n is a broker, and p is a partition such as e.Partition.
+// change the ledger, or keep a pointer into it. Below, c is a cluster, n is a broker, and p is a partition such as e.Partition. Many
+// events have no partition, and an unknown partition or node gives a neutral value such as nil.
 //
 //	l.Cluster(n)      the cluster of a node; for the event of a client, use l.ClusterOfEvent(e)
 //	l.Name(n)         the name of a node, for messages
@@ -16,13 +17,14 @@
 //	l.Writable(c, p)  whether the leader of a mirrored partition accepts writes
 //	l.Lag(c, p)       the mirror's lag, if it is known
 //	l.Position(c, p)  the committed last mirrored epoch (LME) and offset
-//	l.Lost(c, p)      the number of records lost at a failover away from c; l.LossReports() lists them
+//	l.Lost(c, p)      the number of records that a failover has left behind on c
+//	l.LossReports()   every kind of loss so far, by partition; each report has a method Lossless
 //	l.Seek(p)         the partition's Part, or nil; l.PartWritable(part, c) also covers ordinary topics
 //	l.Now             the virtual time of the event
 //
-// Four fields say what the event has changed. [Change] names the kinds of event that set each, and Fold clears them for every event.
+// The fields of [Change] say what the event has changed. Fold clears them for every event.
 //
-//	l.Was             values from before the event, such as the log end offset or the high watermark
+//	l.Was             a Previous: values from before the event, such as the log end offset or the high watermark
 //	l.Cut             the log entries that a truncation or restart has removed
 //	l.Missing         the committed batches that the event has shown to be lost
 //	l.Transitions     the mirror states that have taken effect

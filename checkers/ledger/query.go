@@ -82,7 +82,8 @@ func (l *Ledger) Writable(c id.Cluster, p id.Partition) bool {
 	return s != nil && s.Writable
 }
 
-// Position is the last mirrored position of p that was committed last on c; ok is false if none was.
+// Position is the last mirrored position of p that was committed last on c; ok is false if none was. The epoch or the offset is
+// record.NoPosition if the protocol does not store it, or the mirror had copied nothing.
 func (l *Ledger) Position(c id.Cluster, p id.Partition) (epoch int32, offset int64, ok bool) {
 	if cp := l.cp(c, p); cp != nil {
 		return cp.position.Epoch, cp.position.Offset, cp.position.Known
@@ -126,6 +127,9 @@ func (l *Ledger) Topic(pt *Part) *Topic { return l.Metadata.Topics[pt.Topic] }
 // PartWritable tells whether the leader of pt on cluster c, which knows that it leads, takes client writes: it sees a plain
 // topic, or has said that it takes them.
 func (l *Ledger) PartWritable(pt *Part, c id.Cluster) bool {
+	if pt == nil || int(c) >= l.Clusters {
+		return false
+	}
 	cp := pt.In[c]
 	s := l.Logs.OfLeader(pt, c)
 	return cp.Registered && cp.Current(cp.Leader, s) &&

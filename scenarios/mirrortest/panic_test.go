@@ -53,6 +53,8 @@ func TestPanicNamesTheRunTheInputAndTheFunction(t *testing.T) {
 		"check": {named(Invariant("mine", explosiveCheck)), []string{"scenario F1", "invariant mine panicked", "truncated: topic"}},
 		"NewCheck": {named(Invariants(runner.Invariant{Name: "mine", NewCheck: func() runner.EventCheck { explode(); return nil }})),
 			[]string{"NewCheck of invariant mine panicked"}},
+		"NewCheck without a check": {named(Invariants(runner.Invariant{Name: "mine", NewCheck: func() runner.EventCheck { return nil }})),
+			[]string{"NewCheck of invariant mine", "returned no check"}},
 		"AtEnd": {named(Invariants(runner.Invariant{Name: "mine", AtEnd: func(*checkers.Ledger) error { explode(); return nil }})),
 			[]string{"AtEnd of invariant mine panicked", "the ledger at "}},
 		"Sometimes": {named(Sometimes("mine", func(*checkers.Ledger, *event.Event) bool { return explode() })),

@@ -77,7 +77,11 @@ func violatedInvariants(runs []*invariantRun) (verdicts []property.Verdict) {
 
 func (x Invariant) guardedNewCheck() EventCheck {
 	defer guard(func() (string, string) { return "NewCheck of invariant " + x.Name, "none" })
-	return x.NewCheck()
+	check := x.NewCheck()
+	if check == nil {
+		panic("it returned no check")
+	}
+	return check
 }
 
 func (x *invariantRun) observe(l *checkers.Ledger, e *event.Event) {

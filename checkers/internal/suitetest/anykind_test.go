@@ -34,7 +34,8 @@ func TestLedgerMethodsAcceptEveryKind(t *testing.T) {
 		if l.Mirrors.IsStaleCommit(ClusterB, &e) && k.Group() != event.MirrorEvents {
 			t.Errorf("IsStaleCommit is true of a %v", k)
 		}
-		if c := l.ClusterOfEvent(&e); c != ClusterB {
+		_, namesCluster := typed.Cluster(&e)
+		if c := l.ClusterOfEvent(&e); c != ClusterB && !namesCluster {
 			t.Errorf("a %v of b0 is in cluster %d", k, c)
 		}
 	}

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	. "mirrorsim/checkers/internal/checks/checktest"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
@@ -58,4 +60,21 @@ func argumentsOf(function reflect.Type, values []reflect.Value) (in []reflect.Va
 		}
 	}
 	return in, true
+}
+
+func TestAClientsEventIsInTheClusterThatItAddresses(t *testing.T) {
+	l := Judge(t, Mirrored().Events).Ledger()
+	for _, c := range []id.Cluster{ClusterA, ClusterB} {
+		e := EventOn(R1, typed.TransactionCalled{Cluster: c})
+		if got := l.ClusterOfEvent(&e); got != c {
+			t.Errorf("a call to cluster %d is in cluster %d", c, got)
+		}
+	}
+}
+
+func TestAnUnknownPartitionOrClusterIsNotWritable(t *testing.T) {
+	l := Judge(t, Mirrored().Events).Ledger()
+	if l.PartWritable(l.Seek(id.Partition{}), ClusterA) || l.PartWritable(l.Seek(T0), ledger.NoCluster) {
+		t.Error("it is writable")
+	}
 }
