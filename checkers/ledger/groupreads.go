@@ -170,8 +170,9 @@ func (gs *Groups) UnreadAtReset(group id.Node, c id.Cluster, p id.Partition) int
 	return gs.seekGroup(group, p).delivery.UnreadAtReset(c)
 }
 
-// Unread returns, by group, how many acknowledged records in the log of cluster c the group has yet to reach. It covers the groups that
-// have had a position or an offset in pt, and the subscribers, which need have had neither.
+// Unread returns, by group, how many acknowledged records in the log of cluster c the group has yet to reach, and how many production
+// has deleted before the group read them. It covers the groups that have had a position or an offset in pt, and the subscribers,
+// which need have had neither.
 func (pt *Part) Unread(l *Ledger, c id.Cluster, subscribers []id.Node) map[id.Node]int64 {
 	if !pt.In[c].Registered {
 		return nil
@@ -180,7 +181,7 @@ func (pt *Part) Unread(l *Ledger, c id.Cluster, subscribers []id.Node) map[id.No
 	unread := map[id.Node]int64{}
 	for g := range l.Groups.groupsOf(pt) {
 		if !g.standalone {
-			unread[g.group] = g.delivery.Ahead(log)
+			unread[g.group] = g.delivery.Ahead(log) + l.Groups.expiredUnread(g, log)
 		}
 	}
 	for _, group := range subscribers {

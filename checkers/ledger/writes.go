@@ -279,7 +279,8 @@ func (k bookkeeper) forget(low int64) {
 	k.pt.book.Forget(low, func(w *book.Write) bool {
 		deleted := slices.ContainsFunc(w.Deletions, func(d book.Deletion) bool { return timeline.Final(d.Act) }) && !w.Contested()
 		unpromised := !w.Promised && (!w.Acknowledged || w.RemovedBy != 0)
-		return w.Batch.Last < low && (deleted || unpromised) && !k.pt.Loss.mentions(w) && !k.skipped(w)
+		unread := len(w.Deletions) > 0 && !w.Compacted && k.Groups.lackedByAGroup(k.pt, w)
+		return w.Batch.Last < low && (deleted || unpromised) && !unread && !k.pt.Loss.mentions(w) && !k.skipped(w)
 	})
 	k.Records.atomicity.Forget(k.Accounting.knows)
 }

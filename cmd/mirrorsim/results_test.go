@@ -135,7 +135,7 @@ var rightResults = map[string]rightResult{
 	"drill-then-full":          {exit: 1, want: unwritable("never ends")},
 	"outage-named-before-stop": {exit: 0, want: unwritable(`10m([\d.]+s)?`)},
 
-	"similar-group-name": {exit: 0},
+	"similar-group-name": {exit: 4, want: "excludes no group by billing-test"},
 
 	"timer-blamed": {command: "scenarios verify --seeds 5", exit: 1, want: "add `until writable ", unwanted: "timer fires"},
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestUnreadCountsWhatProductionStillHas(t *testing.T) {
+func TestUnreadCountsWhatProductionHasTaken(t *testing.T) {
 	type report struct {
 		Result struct{ Groups []struct{ Unread int } }
 	}
@@ -19,7 +19,7 @@ func TestUnreadCountsWhatProductionStillHas(t *testing.T) {
 	}{
 		"the group is forgotten":   {"", 5},
 		"it moves":                 {"consume g west/orders\nuntil read g=15", 0},
-		"the records expire":       {"wait 8d", 0},
+		"the records expire":       {"wait 8d", 5},
 		"a write has no ack":       {"produce pw west/orders-0 2 acks=0\nwait 1s", 5},
 		"a write goes to east":     {"produce pe east/orders-0 2", 5},
 		"a transaction commits":    {"produce tx west/orders-0 2\ncommit tx", 7},

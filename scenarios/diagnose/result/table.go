@@ -52,7 +52,7 @@ type Group struct {
 	Name      string `json:"name"`
 	Skipped   int    `json:"skipped"`    // records that it has moved past and never received
 	ReadAgain int64  `json:"read_again"` // records
-	Unread    int64  `json:"unread"`     // acknowledged records in production at the end that it has yet to reach
+	Unread    int64  `json:"unread"`     // acknowledged records of production that it has yet to reach, or that expired before it did
 }
 
 // New returns the table of a finished run. tl may be nil.

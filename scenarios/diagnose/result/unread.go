@@ -8,8 +8,8 @@ import (
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 )
 
-// addUnread adds the records of one partition that each group has yet to reach. If production is undecided, the cluster with the most
-// counts. No verdict may depend on the count, because a healthy runbook can end with unread records.
+// addUnread adds the records of one partition that each group has yet to reach, or that have expired unread. If production is undecided,
+// the cluster with the most counts. No verdict may depend on the count, because a healthy runbook can end with unread records.
 func (b *builder) addUnread(q *inquiry, production []id.Cluster) {
 	pt, subscribers := b.l.Seek(q.report.Partition), q.subscribers()
 	most := map[id.Node]int64{}

@@ -3,7 +3,6 @@ package warnings
 import (
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -25,9 +24,6 @@ type filters struct {
 type namespace struct {
 	noun  string
 	names []string
-
-	// isTypo reports whether an entry of an exclusion step was meant to be a name. It is nil if no such step selects from the names.
-	isTypo func(name, entry string) bool
 }
 
 // filterEntries is one filter of a mirror, as a statement writes it.
@@ -37,16 +33,17 @@ type filterEntries struct {
 	entries []string
 }
 
-// checkFilterSpelling warns of a filter entry that was meant for a name of the scenario, and misses it. An entry that resembles no name
-// gets no warning, because a filter from a real cluster also names what the scenario leaves out.
+// checkFilterSpelling warns of a filter entry that was meant for a name of the scenario, and misses it. On a mirror line, an entry that
+// resembles no name gets no warning, because a filter from a real cluster also names what the scenario leaves out.
 func (fl *filters) checkFilterSpelling() {
-	groups := namespace{"group", lists.Map(fl.run.Layout().Groups(), func(g record.Group) string { return g.Name }), isGroupTypo}
-	topics, configs := namespace{"topic", fl.topicNames(), isTopicTypo}, namespace{noun: "config", names: record.ConfigNames()}
+	groups := namespace{"group", lists.Map(fl.run.Layout().Groups(), func(g record.Group) string { return g.Name })}
+	topics, configs := namespace{"topic", fl.topicNames()}, namespace{"config", record.ConfigNames()}
 	for _, m := range fl.run.Layout().Scenario.Mirrors {
+		for _, f := range []filterEntries{{groups, "includes", m.Groups}, {groups, "excludes", m.NoGroups}} {
+			fl.checkEntries(m.Line, "mirror "+m.Name, f, f.misspells)
+		}
 		for _, f := range []filterEntries{
-			{groups, "includes", m.Groups}, {groups, "excludes", m.NoGroups},
-			{topics, "includes", m.Include}, {topics, "excludes", m.Exclude},
-			{configs, "excludes", m.ExcludeConfigs},
+			{topics, "includes", m.Include}, {topics, "excludes", m.Exclude}, {configs, "excludes", m.ExcludeConfigs},
 		} {
 			fl.checkEntries(m.Line, "mirror "+m.Name, f, f.missesByQuotesOrCase)
 		}
@@ -56,15 +53,33 @@ func (fl *filters) checkFilterSpelling() {
 		if !ok {
 			continue
 		}
-		f := filterEntries{groups, "includes", a.Patterns}
-		if a.Topics {
-			f.of = topics
+		statement, f := string(a.AppendText(nil)), filterEntries{groups, "includes", a.Patterns}
+		if a.Exclude {
+			f.verb = "excludes"
 		}
+		if !a.Topics {
+			fl.checkEntries(due.Step.Line, statement, f, f.misspells)
+			fl.checkGroupNames(due.Step.Line, statement, f)
+			continue
+		}
+		f.of = topics
 		meantFor := f.missesByQuotesOrCase
 		if a.Exclude { // such a step is there to exclude something that the scenario has, so a similar name is a mistake too
-			f.verb, meantFor = "excludes", f.misspells
+			meantFor = f.misspells
 		}
-		fl.checkEntries(due.Step.Line, string(a.AppendText(nil)), f, meantFor)
+		fl.checkEntries(due.Step.Line, statement, f, meantFor)
+	}
+}
+
+// patternSyntax has the characters that make an entry a pattern. A dot is not one of them, because names have dots.
+const patternSyntax = `\*+?|^$()[]{}`
+
+// checkGroupNames warns of a name in a step that is no group of the scenario. A pattern may be meant for groups that do not exist yet.
+func (fl *filters) checkGroupNames(line int, statement string, f filterEntries) {
+	for _, entry := range f.entries {
+		if !strings.ContainsAny(entry, patternSyntax) && !slices.Contains(f.of.names, entry) {
+			fl.warn.ineffective(StepUnused, line, statement, plain(f.verb+" no group by "+entry, "name a declared group"))
+		}
 	}
 }
 
@@ -87,41 +102,10 @@ func (f filterEntries) missesByQuotesOrCase(name, entry string) bool {
 	return format.MatchesAny([]string{"(?i)" + unquoted}, name) && !format.MatchesAny(f.entries, name)
 }
 
-// misspells also allows for a typing mistake.
+// misspells also allows for one wrong letter in every three, in a name that the filter does not match otherwise.
 func (f filterEntries) misspells(name, entry string) bool {
-	return f.missesByQuotesOrCase(name, entry) || f.of.isTypo(name, entry)
-}
-
-// isTopicTypo allows for one wrong letter in every three, and for one in any name.
-func isTopicTypo(name, entry string) bool {
-	return levenshtein.ComputeDistance(entry, name) <= max(1, len(name)/3)
-}
-
-var (
-	number    = regexp.MustCompile(`[0-9]+`)
-	hyphenate = strings.NewReplacer("_", "-", ".", "-").Replace
-)
-
-// isGroupTypo allows for other separators and only one slip, because real groups often have similar names. A name that is short, or
-// that differs only in a number, belongs to another group.
-func isGroupTypo(name, entry string) bool {
-	const shortest = 4
-	if len(name) < shortest || number.ReplaceAllString(name, "") == number.ReplaceAllString(entry, "") {
-		return false
-	}
-	return levenshtein.ComputeDistance(hyphenate(entry), hyphenate(name)) <= 1 || swapsTwoLetters(name, entry)
-}
-
-// swapsTwoLetters reports whether entry is name with two adjacent letters exchanged.
-func swapsTwoLetters(name, entry string) bool {
-	for i := 1; i < len(name); i++ {
-		swapped := []byte(name)
-		swapped[i-1], swapped[i] = swapped[i], swapped[i-1]
-		if string(swapped) == entry {
-			return true
-		}
-	}
-	return false
+	isNear := levenshtein.ComputeDistance(entry, name) <= len(name)/3
+	return f.missesByQuotesOrCase(name, entry) || isNear && !format.MatchesAny(f.entries, name)
 }
 
 func (fl *filters) topicNames() []string {

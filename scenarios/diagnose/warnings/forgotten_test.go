@@ -48,6 +48,15 @@ func TestAGroupThatStaysOnTheOldSourceIsAWarning(t *testing.T) {
 		"it moves for another partition only": {reads + failover + write + "consume billing B/t-0; ", true},
 		"it reads a standby of the old source": {
 			"start t in third; until same-log A/t C/t; consume billing C/t; until read billing=3; " + failover + write, true},
+		"it is killed before the last write": {reads + "fault crash billing; produce p A/t-0 1; wait 1s; " + failover + reverse, true},
+		"it is killed, and production returns": {
+			reads + "fault crash billing; " + failover + write + reverse + "stop t in back; until writable A/t; ", true},
+		"it has left only the copy":                          {reads + "consume billing B/t; wait 1m; leave billing on B; " + failover + write, true},
+		"the records expire before the old source is a copy": {reads + failover + write + "wait 8d; " + reverse, true},
+		"a new group dies with the promoted cluster": {failover + "consume billing B/t; until read billing=3; " + reverse +
+			"fault crash billing; stop t in back; until writable A/t; produce p A/t-0 1; start t in m; ", true},
+		"it is killed, moves, and is retired": {
+			reads + "fault crash billing for 1s; wait 1m; " + failover + "consume billing B/t; wait 1m; leave billing on B; " + write, false},
 		"production takes nothing":  {reads + failover, false},
 		"only the probes of live":   {reads + failover + "live; ", false},
 		"it drains, and then moves": {reads + failover + write + "wait 1m; leave billing on A; consume billing B/t; ", false},
@@ -130,7 +139,9 @@ func TestAFilterThatJustMissesANameIsAWarning(t *testing.T) {
 		`exclude-configs="retention.ms"`:             true,
 		`groups=billing`:                             false,
 		`groups=Bill.*,bill.*`:                       false,
-		`exclude-groups=console-.*,"audit",billing2`: false,
+		`exclude-groups=console-.*,"audit",shipping`: false,
+		`exclude-groups=bililng`:                     true,
+		`groups=billing,billing2`:                    false,
 	} {
 		t.Run(options, func(t *testing.T) {
 			runbook := strings.Replace(threeSites, "from A to B", "from A to B "+options, 1)
@@ -141,8 +152,8 @@ func TestAFilterThatJustMissesANameIsAWarning(t *testing.T) {
 		`groups="billing"`:                 true,
 		`exclude-groups=BILLING`:           true,
 		`exclude-groups=biling`:            true,
-		`exclude-groups=console-.*,canary`: false,
-		`groups=billing,audit`:             false,
+		`exclude-groups=console-.*,canary`: true,
+		`groups=billing,audit`:             true,
 	} {
 		t.Run("config "+option, func(t *testing.T) {
 			requireWarnings(t, "aligned", threeSites+"config m on B "+option+"\n", kindIf(warns, warnings.StepUnused)...)
@@ -150,22 +161,21 @@ func TestAFilterThatJustMissesANameIsAWarning(t *testing.T) {
 	}
 }
 
-func TestASimilarGroupNameIsAWarningOnlyIfItIsOneSlipAway(t *testing.T) {
+func TestAGroupNameThatMatchesNothingIsAWarning(t *testing.T) {
 	runbook := strings.Replace(threeSites, "client billing ", "client billing-12 ", 1)
 	for entry, warns := range map[string]bool{
-		"biling-12":    true,
-		"billnig-12":   true,
-		"bi1ling-12":   true,
-		"biling_12":    true,
-		"billing12":    true,
-		"billing-1":    false,
-		"billing-13":   false,
-		"billing-21":   false,
-		"billing-123":  false,
-		"billing-test": false,
+		"biling-12":  true,
+		"bliling_12": true,
+		"billing-13": true,
+		"audit":      true,
+		"billing-12": false,
+		"billing-.*": false,
+		"console-.*": false,
 	} {
-		t.Run(entry, func(t *testing.T) {
-			requireWarnings(t, "aligned", runbook+"config m on B exclude-groups="+entry+"\n", kindIf(warns, warnings.StepUnused)...)
-		})
+		for _, option := range []string{"groups=", "exclude-groups="} {
+			t.Run(option+entry, func(t *testing.T) {
+				requireWarnings(t, "aligned", runbook+"config m on B "+option+entry+"\n", kindIf(warns, warnings.StepUnused)...)
+			})
+		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -17,13 +18,12 @@ import (
 type groups struct {
 	subject
 
-	members         []member
-	anyReplaced     bool     // some member has been replaced; this only saves work
-	rejoined        []member // the members that have rejoined, and have ended since
-	resets          []defaultReset
-	unreached       map[place]int64 // the records that production has taken since the place was cut off from it
-	crashes         map[id.Topic][]*memberCrash
-	productionReads productionReads
+	members      []member
+	anyReplaced  bool     // some member has been replaced; this only saves work
+	rejoined     []member // the members that have rejoined, and have ended since
+	resets       []defaultReset
+	subscribed   map[subscription]bool // those that have ever had a member
+	lastOwnEvent uint64                // the last event before the liveness phase, whose probes no group is meant to read
 }
 
 // member is a group's consumer of one partition on one cluster, from its consume step until it leaves.
@@ -32,8 +32,11 @@ type member struct {
 	place
 	step *format.Step
 
+	started        ledger.Instant
+	isFirst        bool         // the group had not had a member for the partition before
 	startedInDrill drillTest    // nil if the partition did not exist then
 	crash          *memberCrash // nil unless its client has crashed since
+	departures     []departure  // of the members that have replaced it
 
 	replaced  bool // the group has since been given the topic on another cluster
 	restarted bool // and after that, a node of this cluster has started
@@ -50,7 +53,12 @@ type defaultReset struct {
 
 // observe follows the members of the groups.
 func (g *groups) observe(e *event.Event) {
+	if !g.run.inLivenessPhase {
+		g.lastOwnEvent = e.Index
+	}
 	switch e.Kind {
+	case event.Crashed:
+		g.clientCrashed(e)
 	case event.ConsumerAssigned:
 		g.memberAssigned(e.Node, typed.AsConsumerAssigned(e))
 	case event.GroupCalled:
@@ -69,9 +77,6 @@ func (g *groups) observe(e *event.Event) {
 		g.noteOldMembers(e.Node, false, func(m member) bool { return m.Cluster == c })
 	case event.ConsumerRead:
 		read := typed.AsConsumerRead(e)
-		if !g.run.cutOffFromProduction(place{Cluster: read.Cluster, Partition: read.Partition}) {
-			g.productionReads.of(read.Partition).noteRead(e.Node, read)
-		}
 		g.noteOldMembers(e.Node, true, func(m member) bool { return m.place == place{Cluster: read.Cluster, Partition: read.Partition} })
 	case event.FetchAnswered: // a member whose session has outlived its coordinator needs no JoinGroup
 		if fetch := typed.AsFetchAnswered(e); fetch.Code == wire.OK {
@@ -86,6 +91,8 @@ func (g *groups) memberAssigned(client id.Node, assigned typed.ConsumerAssigned)
 		return
 	}
 	next := member{group: client, place: place{Cluster: assigned.Cluster, Partition: assigned.Partition}}
+	next.started, next.isFirst = g.run.Ledger().Production.Now(), !g.subscribed[next.subscription()]
+	g.subscribed[next.subscription()] = true
 	if pt := g.run.Ledger().Seek(next.Partition); pt != nil {
 		next.startedInDrill = pt.DrillTest(g.run.Ledger(), next.Cluster)
 	}
@@ -109,6 +116,9 @@ func (g *groups) memberAssigned(client id.Node, assigned typed.ConsumerAssigned)
 // memberLeft ends the members of a group on cluster c. One that came back and has read nothing has done no harm.
 func (g *groups) memberLeft(group id.Node, c id.Cluster) {
 	leaves := func(m member) bool { return m.group == group && m.Cluster == c }
+	for _, m := range lists.Filter(g.members, leaves) {
+		g.noteDeparture(m)
+	}
 	g.members = slices.DeleteFunc(g.members, func(m member) bool { return leaves(m) && !m.read })
 	g.endMembers(leaves)
 }

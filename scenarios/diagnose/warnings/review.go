@@ -101,7 +101,7 @@ func New(tl *timeline.Timeline, tracker *obstacles.Tracker, thorough bool) *Revi
 	r.outages = outages{subject: s, accepted: map[finalOutage]bool{}}
 	r.failures = failures{subject: s, standstills: standstills, exhaustions: episodes{},
 		acceptedFailures: map[permanentFailure]bool{}, acceptedExhaustions: map[episode]bool{}, acceptedAtEnd: map[finalStandstill]bool{}}
-	r.groups = groups{subject: s, unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{}, productionReads: productionReads{}}
+	r.groups = groups{subject: s, subscribed: map[subscription]bool{}}
 	r.processors = processors{subject: s, streaks: map[clientOn]failureStreak{}}
 	r.producerIDs = producerIDs{run: run, inUse: map[place]map[id.Node]int64{}}
 	r.transactions = transactions{subject: s, starts: map[topicOn]*format.Step{}}
@@ -131,8 +131,6 @@ func (r *Review) Observe(e *event.Event) {
 	r.configs.observe(e)
 	r.cleanings.observe(e)
 	r.groups.observe(e)
-	r.groups.observeCrashes(e)
-	r.groups.observeUnreached(e)
 	r.producerIDs.observe(e)
 	r.transactions.observe(e)
 	r.processors.observe(e)

@@ -16,6 +16,7 @@ type Group struct {
 	received receipts
 	earlier  keys // below an offset that it had committed before the history began, so received then
 	waived   keys
+	expired  keys   // waived only because the log had deleted them when the group came to them
 	withheld keys   // not committed when the group read past them
 	skips    []Skip // ordered by record; a record is skipped at most once
 
@@ -62,6 +63,19 @@ func (g *Group) Skipped(k book.Key) bool {
 	return found
 }
 
+// SkipOf returns the skip of a record, if the group has skipped it.
+func (g *Group) SkipOf(k book.Key) (_ Skip, skipped bool) {
+	if i, found := g.findSkip(k); found {
+		return g.skips[i], true
+	}
+	return Skip{}, false
+}
+
+// Lacks reports whether the group has not received a record that it was meant to. That includes one which expired before it was read.
+func (g *Group) Lacks(k book.Key) bool {
+	return !g.hasReceived(k) && (!g.waived.has(k) || g.expired.has(k))
+}
+
 func (g *Group) findSkip(k book.Key) (int, bool) {
 	return slices.BinarySearchFunc(g.skips, k, func(s Skip, k book.Key) int { return book.CompareKeys(s.Key, k) })
 }
@@ -96,7 +110,7 @@ func (g *Group) ReadThrough(log Log, from, to int64) {
 	writes := log.Writes(from, to)
 	for i := range writes {
 		w := &writes[i]
-		if g.accountsFor(w) {
+		if g.AccountsFor(w) {
 			continue
 		}
 		switch standing := log.Standing(w); {
@@ -112,14 +126,14 @@ func (g *Group) ReadThrough(log Log, from, to int64) {
 func (g *Group) Waive(log Log, from, to int64) {
 	writes := log.Writes(from, to)
 	for i := range writes {
-		if !g.accountsFor(&writes[i]) {
+		if !g.AccountsFor(&writes[i]) {
 			g.waived.add(writes[i].ID())
 		}
 	}
 }
 
-// accountsFor reports whether w has been received, waived or skipped.
-func (g *Group) accountsFor(w *book.Write) bool {
+// AccountsFor reports whether w has been received, waived or skipped.
+func (g *Group) AccountsFor(w *book.Write) bool {
 	k := w.ID()
 	return g.hasReceived(k) || g.waived.has(k) || g.Skipped(k)
 }
@@ -130,7 +144,7 @@ func (g *Group) Ahead(log Log) (n int64) {
 	writes := log.Writes(0, math.MaxInt64)
 	for i := range writes {
 		w := &writes[i]
-		if !w.Promised || g.accountsFor(w) {
+		if !w.Promised || g.AccountsFor(w) {
 			continue
 		}
 		if standing := log.Standing(w); standing == Committed || standing == Open {
@@ -144,7 +158,7 @@ func (g *Group) Ahead(log Log) (n int64) {
 func (g *Group) Forget(low int64, shown func(book.Key) bool) {
 	gone := func(k book.Key) bool { return k.Offset < low && !shown(k) }
 	g.waived, g.withheld = slices.DeleteFunc(g.waived, gone), slices.DeleteFunc(g.withheld, gone)
-	g.earlier = slices.DeleteFunc(g.earlier, gone)
+	g.earlier, g.expired = slices.DeleteFunc(g.earlier, gone), slices.DeleteFunc(g.expired, gone)
 	g.received.list = slices.DeleteFunc(g.received.list, func(r receipt) bool {
 		if r.batch.Last >= low {
 			return false
@@ -162,7 +176,7 @@ func (g *Group) Forget(low int64, shown func(book.Key) bool) {
 func (g *Group) Clone() Group {
 	c := *g
 	c.received.list, c.earlier = slices.Clone(g.received.list), slices.Clone(g.earlier)
-	c.waived, c.withheld = slices.Clone(g.waived), slices.Clone(g.withheld)
+	c.waived, c.expired, c.withheld = slices.Clone(g.waived), slices.Clone(g.expired), slices.Clone(g.withheld)
 	c.skips, c.members = slices.Clone(g.skips), slices.Clone(g.members)
 	return c
 }

@@ -46,3 +46,6 @@ const (
 	Deleted                   // it is below the log start offset, and no group can be owed it
 	Uncopied                  // it is below the log start offset, although production may not have deleted it
 )
+
+// InLog reports whether the log has the record.
+func (s Standing) InLog() bool { return s == Committed || s == Open || s == Aborted }

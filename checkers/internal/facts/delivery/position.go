@@ -59,6 +59,9 @@ func (g *Group) Resumed(c id.Cluster) bool {
 // Consumed reports whether the group's member has had a position in the partition.
 func (g *Group) Consumed() bool { return g.consumed }
 
+// Begun reports whether it is decided where the group starts.
+func (g *Group) Begun() bool { return g.began }
+
 // Begin records that the group has consumed another partition of the topic. It is therefore owed all records of this one too.
 func (g *Group) Begin() { g.began = true }
 
@@ -187,7 +190,7 @@ func (g *Group) unread(log Log, from int64) (n int64) {
 func (g *Group) startAt(log Log, offset int64) {
 	writes := log.Writes(0, offset)
 	for i := range writes {
-		if w := &writes[i]; !g.accountsFor(w) && log.Standing(w) != Foreign {
+		if w := &writes[i]; !g.AccountsFor(w) && log.Standing(w) != Foreign {
 			g.waived.add(w.ID())
 		}
 	}
@@ -277,7 +280,10 @@ func (g *Group) pass(log Log, w *book.Write, cause Cause) bool {
 	case undecided && standing == Committed:
 		g.skips[at] = skip
 	case undecided:
-	case standing == Deleted, standing == Compacted:
+	case standing == Deleted:
+		g.waived.add(k)
+		g.expired.add(k)
+	case standing == Compacted:
 		g.waived.add(k)
 	default:
 		g.skips = slices.Insert(g.skips, at, skip)
