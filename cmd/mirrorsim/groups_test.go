@@ -11,7 +11,7 @@ func TestAGroupReadsWhatProductionHas(t *testing.T) {
 	checkEachRunbook(t, groupInputs, map[string]rightResult{
 		"group-dies-before-last-write":      {exit: 1, want: neverGets("ship", 6)},
 		"group-drill-then-forgotten":        {exit: 1, want: neverGets("g", 5)},
-		"group-live-expired-before-reverse": {exit: 1, want: "Unread g 0 0 5 .*" + neverGets("g", 5)},
+		"group-live-expired-before-reverse": {exit: 1, want: neverGets("g", 5) + ".* Unread g 0 0 5 "},
 		"group-typo-two-letters":            {exit: 4, want: "excludes no group by analitycs; to match analytics,"},
 		"expired-unread":                    {exit: 0, want: "Unread invoicer 0 0 50 "},
 	})

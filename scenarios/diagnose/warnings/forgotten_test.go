@@ -51,12 +51,14 @@ func TestAGroupThatStaysOnTheOldSourceIsAWarning(t *testing.T) {
 		"it is killed before the last write": {reads + "fault crash billing; produce p A/t-0 1; wait 1s; " + failover + reverse, true},
 		"it is killed, and production returns": {
 			reads + "fault crash billing; " + failover + write + reverse + "stop t in back; until writable A/t; ", true},
-		"it has left only the copy":                          {reads + "consume billing B/t; wait 1m; leave billing on B; " + failover + write, true},
+		"it has left only the copy": {
+			reads + "consume billing B/t; wait 1m; leave billing on B; " + failover + write, true},
 		"the records expire before the old source is a copy": {reads + failover + write + "wait 8d; " + reverse, true},
 		"a new group dies with the promoted cluster": {failover + "consume billing B/t; until read billing=3; " + reverse +
 			"fault crash billing; stop t in back; until writable A/t; produce p A/t-0 1; start t in m; ", true},
 		"it is killed, moves, and is retired": {
-			reads + "fault crash billing for 1s; wait 1m; " + failover + "consume billing B/t; wait 1m; leave billing on B; " + write, false},
+			reads + "fault crash billing for 1s; wait 1m; " + failover +
+				"consume billing B/t; wait 1m; leave billing on B; " + write, false},
 		"production takes nothing":  {reads + failover, false},
 		"only the probes of live":   {reads + failover + "live; ", false},
 		"it drains, and then moves": {reads + failover + write + "wait 1m; leave billing on A; consume billing B/t; ", false},
