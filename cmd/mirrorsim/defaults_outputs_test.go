@@ -87,7 +87,7 @@ func TestOutputsDescribeTheFirstRunThatDoesNotPass(t *testing.T) {
 
 func TestTheJSONHasTheFailuresAndTheAcceptingLines(t *testing.T) {
 	got := outcomeOf(t, "run --seeds 2 "+lossyRunbook, 1)
-	if got.Verdict != "violated" || got.FailedRuns != 3 || len(got.Problems) != 1 || got.Problems[0].Runs != 3 || got.Accept == nil {
+	if got.Verdict != "not as expected" || got.FailedRuns != 3 || len(got.Problems) != 1 || got.Problems[0].Runs != 3 || got.Accept == nil {
 		t.Fatalf("%+v", got)
 	}
 	text := contentOf(t, lossyRunbook)

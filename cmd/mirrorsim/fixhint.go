@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
 )
 
@@ -37,6 +38,33 @@ func (x *source) diagnose(ctx context.Context, diag io.Writer) *explain.Verdict 
 		return nil
 	}
 	return v
+}
+
+// nameFindings looks for the findings behind the first run of each failure. Those of a described run with advice become part of it.
+func (j *judgedSource) nameFindings(ctx context.Context) {
+	j.findings = map[*verdict.Run][]explain.Finding{}
+	for _, same := range j.decision.Failures {
+		x := same[0]
+		found := findingsBehind(ctx, j.design, x)
+		if x == j.Run && j.advice != nil && x.Known == nil {
+			j.advice.Findings = found
+		} else {
+			j.findings[x] = found
+		}
+	}
+}
+
+// findingsBehind returns the findings that explain the violations of x. It returns none if x is classified already, is the scenario of a
+// finding, or is too large to repeat unasked. The verdict stands without them.
+func findingsBehind(ctx context.Context, d *runner.Design, x *verdict.Run) []explain.Finding {
+	if x.Steps == nil || x.Known != nil || !x.Violates() || x.Steps.Finding != nil || x.Result.Events > maxHintEvents {
+		return nil
+	}
+	found, err := explain.FindingsBehind(ctx, x.Steps, d, x.Options, x.Result.Result)
+	if err != nil {
+		return nil
+	}
+	return found
 }
 
 // testsItsSteps reports whether the scenario is a file that tests its own steps, and not a finding or a leader.

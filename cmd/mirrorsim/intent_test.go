@@ -28,7 +28,7 @@ func TestCausesAndAdviceRestOnFacts(t *testing.T) {
 
 		"resume-advice-blocks-failover": {exit: 1, want: catchUpOrResume},
 		"rollback-advice-ends-early": {command: withAllAdvice, exit: 1,
-			want: "from ams to fra instead. If those clients are to move to fra, .* `until same-log` .* offset sync, `stop` the topic"},
+			want: "from ams to fra instead[^.]*. If those clients are to move to fra, .* `until same-log` .* offset sync, `stop` the topic"},
 
 		"deleted-topic-blocks-the-stop": {command: withAllAdvice, exit: 1, want: "was refused .*" + leaveOutRetired + ".* ends FAILED"},
 	})

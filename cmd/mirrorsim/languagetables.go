@@ -1,9 +1,11 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
 	"mirrorsim/model/point"
 	"mirrorsim/model/record"
@@ -19,6 +21,7 @@ var referenceTables = []struct {
 	{"Fault kinds", []string{"Fault", "Effect"}, faultRows},
 	{"Failpoints", []string{"Failpoint", "Reached when"}, pointRows},
 	{"Loss categories", []string{"Category", "Counts", "Cluster to name"}, headingRows},
+	{"Allowances of expect no-loss", []string{"Category", "Accepts records that were"}, allowanceRows},
 	{"Failure reasons", []string{"After FAILED", "Reasons"}, reasonRows},
 }
 
@@ -65,6 +68,15 @@ func reasonRows() [][]string {
 		{"retried automatically", strings.Join(retried[true], ", ")},
 		{"needs `recover` or `stop`", strings.Join(retried[false], ", ")},
 	}
+}
+
+func allowanceRows() (rows [][]string) {
+	for _, c := range ledger.Categories() {
+		if c.Allowable() {
+			rows = append(rows, []string{c.String(), cmp.Or(c.Predicate(), "skipped by a group or a consumer")})
+		}
+	}
+	return rows
 }
 
 func headingRows() (rows [][]string) {

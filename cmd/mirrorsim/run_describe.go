@@ -28,8 +28,9 @@ type judgedSource struct {
 	replay     *runner.Replay      // how it compares with its recording; zero without one
 	head       string              // what is left to print of its heading
 	printer    report.Printer
-	advice     *explain.Verdict   // nil unless its report begins with its problems
-	inspection *report.Inspection // nil without --trace and --at
+	advice     *explain.Verdict                   // nil unless its report begins with its problems
+	findings   map[*verdict.Run][]explain.Finding // behind the violations that the advice does not cover
+	inspection *report.Inspection                 // nil without --trace and --at
 	accepting  *verdict.Acceptance
 }
 
@@ -79,6 +80,9 @@ func (f *runFlags) describe(ctx context.Context, j *judgedSource, out, diag io.W
 	if j.status != verdict.Passed {
 		if j.hasProblems() && !*f.json {
 			j.advice = cmp.Or(j.diagnose(ctx, diag), &explain.Verdict{})
+		}
+		if !*f.json {
+			j.nameFindings(ctx)
 		}
 		if r.Events <= maxHintEvents {
 			j.decision.AddHints(ctx)

@@ -62,6 +62,14 @@ func (j *judgedSource) tally() (_ *verified, findings string) {
 	return rep, text.String()
 }
 
+// verdictWord returns the verdict on all runs, in text and in JSON.
+func (j *judgedSource) verdictWord(tally *verified) string {
+	if len(j.runs) == 1 && !tally.AllowKnown && j.played.Status() == property.NotPromised {
+		return j.played.Verdict()
+	}
+	return tally.Verdict
+}
+
 // reproduce returns the command that repeats the described run with its exit status.
 func (j *judgedSource) reproduce() string {
 	command := j.Command
@@ -94,9 +102,7 @@ func (f *runFlags) jsonOf(j *judgedSource) runJSON {
 	tally, _ := j.tally()
 	rep := runJSON{Run: j.report(j.played), Runbook: j.isRunbook(), Runs: tally.Runs, FailedRuns: len(tally.Problems),
 		Accept: j.accepting, Inspection: j.inspection}
-	if rep.Pictures, rep.Reproduce = j.printer.Pictures, j.reproduce(); len(j.runs) > 1 || tally.AllowKnown {
-		rep.Verdict = tally.Verdict
-	}
+	rep.Verdict, rep.Pictures, rep.Reproduce = j.verdictWord(tally), j.printer.Pictures, j.reproduce()
 	for _, same := range j.decision.Failures {
 		rep.Problems = append(rep.Problems, runFailure{same[0].Problem, same[0].Wrong, len(same), same[0].Command})
 	}
@@ -137,7 +143,7 @@ func (f *runFlags) printText(out, diag io.Writer, j *judgedSource) {
 	if j.inspection != nil {
 		fmt.Fprint(out, j.inspection.Text())
 	}
-	next := j.printer.OtherRuns(j.decision, j.Run) + j.accepting.String() + f.nextSteps(j, leadsWithProblems && j.printer.Brief)
+	next := j.printer.OtherRuns(j.decision, j.Run, j.findings) + j.accepting.String() + f.nextSteps(j, leadsWithProblems && j.printer.Brief)
 	j.printer.MaxLines -= strings.Count(preface+next, "\n")
 	body, counts := j.printer.Parts(r, j.advice)
 	fmt.Fprint(out, preface)
@@ -196,10 +202,7 @@ func (f *runFlags) nextSteps(j *judgedSource, isMistake bool) (text string) {
 // ending returns the counts of the described run, and the verdict on the last line.
 func (f *runFlags) ending(j *judgedSource, counts string) string {
 	tally, findings := j.tally()
-	text := tally.word() + ": " + counts
-	if r := j.played; len(j.runs) == 1 && r.Status() == property.NotPromised {
-		text = r.Verdict() + ": " + counts
-	}
+	text := j.verdictWord(tally) + ": " + counts
 	if tally.AllowKnown && j.plan.StatusOf(j.Run) == verdict.Failed {
 		findings += report.WhyNew(j.Run, j.testsItsSteps())
 	}

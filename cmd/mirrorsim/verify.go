@@ -25,7 +25,7 @@ import (
 // verified is a verification as JSON, schema mirrorsim.verify/1.
 type verified struct {
 	Schema       string         `json:"schema"`        // mirrorsim.verify/1
-	Verdict      string         `json:"verdict"`       // holds, violated or unknown
+	Verdict      string         `json:"verdict"`       // holds, violated, not as expected or unknown
 	Scenarios    int            `json:"scenarios"`     // that were verified
 	Runs         int            `json:"runs"`          // that were done
 	Problems     []verifyFailed `json:"problems"`      // runs that did not come out as their file says

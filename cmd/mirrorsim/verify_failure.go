@@ -53,8 +53,12 @@ func (r *scenarioRuns) findCause(ctx context.Context, failure *verifyFailed, x *
 		if failure.Findings, err = explain.Exposed(ctx, x.Steps, r.Design); err != nil {
 			return err
 		}
-		r.advice[x] = &explain.Verdict{Findings: failure.Findings}
 	}
+	found := failure.Findings
+	if len(found) == 0 { // the run has a seed, or a new violation beside any known ones
+		found = findingsBehind(ctx, r.Design, x)
+	}
+	r.advice[x] = &explain.Verdict{Findings: found}
 	if len(failure.Unmet) == 0 || r.Design.Config.Leader != nil {
 		return nil
 	}
@@ -62,7 +66,7 @@ func (r *scenarioRuns) findCause(ctx context.Context, failure *verifyFailed, x *
 	if err != nil {
 		return err
 	}
-	v.Findings = failure.Findings
+	v.Findings = found
 	failure.PassesWith, r.advice[x] = v.PassesWith, v
 	return nil
 }

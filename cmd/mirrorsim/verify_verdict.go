@@ -9,21 +9,17 @@ import (
 	"mirrorsim/scenarios/verdict"
 )
 
-// decide sets the verdict of a finished verification, and returns its exit status.
+// decide sets the verdict of a finished verification, and returns its exit status. A failure that violates no property is only not as
+// expected.
 func (rep *verified) decide() int {
 	if rep.StoppedEarly || rep.allSkipped() {
 		rep.status = max(rep.status, verdict.Inconclusive)
 	}
 	rep.Verdict = [...]string{verdict.Passed: "holds", verdict.Inconclusive: "unknown", verdict.Failed: "violated"}[rep.status]
-	return rep.status.ExitCode()
-}
-
-// word is the verdict as the text has it. A failure that violates no property is only not as expected.
-func (rep *verified) word() string {
 	if rep.status == verdict.Failed && !slices.ContainsFunc(rep.Problems, func(p verifyFailed) bool { return p.violates }) {
-		return "not as expected"
+		rep.Verdict = "not as expected"
 	}
-	return rep.Verdict
+	return rep.status.ExitCode()
 }
 
 func (rep *verified) leaderBreaksRule() bool {
@@ -59,7 +55,7 @@ func (rep *verified) failedLine() string {
 			causes = append(causes, p.Findings...)
 		}
 	}
-	line := fmt.Sprintf("%s: %d of %s failed", rep.word(), len(rep.Problems), spell.Several(rep.Runs, "run", "runs"))
+	line := fmt.Sprintf("%s: %d of %s failed", rep.Verdict, len(rep.Problems), spell.Several(rep.Runs, "run", "runs"))
 	if !rep.AllowKnown && rep.Leader == "" {
 		if flawed > 0 {
 			line += fmt.Sprintf("; %d of them show a known flaw of the protocol (%s)", flawed, explain.Pages(causes))

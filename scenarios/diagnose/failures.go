@@ -19,6 +19,8 @@ func (o *Observer) explain(f runner.Failure) runner.Failure {
 	b := o.obstacles.Blockers(f.Awaited(), f.Partitions)
 	if f.Step != nil {
 		b.BelowMinISR = o.obstacles.InternalTopics.BelowMinISR(f.Step.Do, f.Partitions)
+	} else if once, ok := f.Do().(format.ExactlyOnce); ok { // its results need what a wait for them needs
+		b.BelowMinISR = o.obstacles.InternalTopics.BelowMinISR(&format.Until{Cond: format.Becomes{Expectation: once}}, f.Partitions)
 	}
 	b.Refusal = o.refusalExpectedBy(f)
 	b.GroupSync = o.explainGroupOffsets(checkedBy(f))

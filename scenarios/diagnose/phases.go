@@ -12,7 +12,7 @@ import (
 )
 
 // PhaseNote returns a sentence if the first failure of r depends on when a retention check or a metadata sync fires, and otherwise "".
-// r is the result of running s with o. It repeats the run up to twice, and if the phases matter, once more for each shifted timer.
+// r is the result of running s with o. It repeats the run up to three times, and if the phases matter, once more for each shifted timer.
 func PhaseNote(ctx context.Context, s *format.Scenario, o runner.Options, r *runner.Result) string {
 	ranked := r.Ranked()
 	if len(ranked) == 0 || len(r.Shifts) == 0 {
@@ -32,8 +32,12 @@ func PhaseNote(ctx context.Context, s *format.Scenario, o runner.Options, r *run
 		return fails
 	}
 	failsWithout := func(shifts []clock.Shift) bool { return failsUnder(splitSchedule{Chooser: chooser, shifts: shifts}) }
-	// A shift also changes which message gets which delay, and so can decide a race by chance. The shifts must suffice on their own.
-	if failsWithout(r.Shifts) || !failsUnder(splitSchedule{Chooser: chooser, shifts: r.Shifts, onlyShifts: true}) {
+	failsWithOnly := func(shifts []clock.Shift) bool {
+		return failsUnder(splitSchedule{Chooser: chooser, shifts: shifts, onlyShifts: true})
+	}
+	// A shift also changes which message gets which delay, and so can decide a race by chance. The shifts must suffice on their own, to
+	// make a default schedule fail that passes without them.
+	if failsWithout(r.Shifts) || !failsWithOnly(r.Shifts) || failsWithOnly(nil) {
 		return ""
 	}
 	var needless []clock.Shift

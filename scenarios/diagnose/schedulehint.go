@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/property"
-	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -24,15 +23,10 @@ func (d *Diagnosis) Hint(ctx context.Context, s *format.Scenario, o runner.Optio
 // a line with "on-schedule calm", so that is never offered where it could hide harm to records.
 func (d *Diagnosis) scheduleHint() string {
 	const fact = "it holds on the default schedule"
-	const hint = fact + ", so look for a missing `until`"
-	table, aboutRecords := d.Table(), slices.ContainsFunc(d.Failures, checksRecords)
-	switch {
-	case aboutRecords && slices.ContainsFunc(table.Losses, func(x result.Loss) bool { return x.InFlight }): // no step can avoid that
+	if slices.ContainsFunc(d.Failures, checksRecords) || !d.Table().Harmless() {
 		return fact
-	case aboutRecords || !table.Harmless():
-		return hint
 	}
-	return hint + ", or add on-schedule calm if it depends on timing"
+	return fact + ", so add on-schedule calm if it is meant to depend on timing"
 }
 
 // checksRecords reports whether f is an expectation about lost or skipped records, or about exactly-once processing.

@@ -6,11 +6,12 @@ import (
 
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/operands"
 	"mirrorsim/scenarios/runner"
 )
 
-// awaitedLoss returns a clause on the lost or skipped records that the unfinished step f may be waiting for, or "".
+// awaitedLoss returns a clause on the lost, unreadable or skipped records that the unfinished step f may be waiting for, or "".
 func (c *inquiry) awaitedLoss(r *diagnose.Diagnosis, f runner.Failure) string {
 	s, err := c.scenario.Under(c.design.Config)
 	if err != nil {
@@ -25,8 +26,12 @@ func (c *inquiry) awaitedLoss(r *diagnose.Diagnosis, f runner.Failure) string {
 			continue
 		}
 		partition := r.Names.Partition(report.Partition)
-		if len(report.Owed)+len(report.Undeleted)+len(report.Uncommitted) > 0 {
+		isLost := func(x expect.Breach) bool { return !x.Provisional() }
+		switch owed := expect.Breaches(r.Ledger, &report)[:len(report.Owed)]; {
+		case slices.ContainsFunc(owed, isLost) || len(report.Undeleted)+len(report.Uncommitted) > 0:
 			return partition + " has lost records"
+		case len(owed) > 0:
+			return partition + " has records that cannot be read"
 		}
 		for _, skip := range report.Missed {
 			if awaitsReadsOf(acts[len(acts)-1], r.Names.Node(skip.Group)) {

@@ -44,8 +44,9 @@ func (p *Printer) Decision(d *verdict.Decision, advice map[*verdict.Run]*explain
 	return text + p.Warnings(slices.DeleteFunc(slices.Clone(d.Caveats.Warnings), isTold))
 }
 
-// OtherRuns follows the summary of one run of a scenario. It says how many runs fail as that one does, and how the others fail.
-func (p *Printer) OtherRuns(d *verdict.Decision, described *verdict.Run) (text string) {
+// OtherRuns follows the summary of one run of a scenario. It says how many runs fail as that one does, and how the others fail. found has
+// the findings that the summary has not named.
+func (p *Printer) OtherRuns(d *verdict.Decision, described *verdict.Run, found map[*verdict.Run][]explain.Finding) (text string) {
 	for _, same := range d.Failures {
 		x := same[0]
 		switch {
@@ -53,13 +54,23 @@ func (p *Printer) OtherRuns(d *verdict.Decision, described *verdict.Run) (text s
 			text += p.WrongLine(x) + "\n"
 		case x != described:
 			text += wording.Folded("", "Another failure, in "+spell.Several(len(same), "run", "runs")+": "+x.Problem)
-			text += "  Reproduce: " + x.Command + "\n"
+			text += findingLines("  ", found[x]) + "  Reproduce: " + x.Command + "\n"
 		case d.Runs > 1:
-			text += frequency(same, d.Runs)
+			text += findingLines("", found[x]) + frequency(same, d.Runs)
+		default:
+			text += findingLines("", found[x])
 		}
 		if x == described && x.Hint != "" {
 			text += wording.Folded("", wording.Capitalized(x.Hint)+".")
 		}
+	}
+	return text
+}
+
+// findingLines names each finding after an indent.
+func findingLines(indent string, found []explain.Finding) (text string) {
+	for _, f := range found {
+		text += wrapped(indent + "finding: " + f.String())
 	}
 	return text
 }

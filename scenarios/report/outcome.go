@@ -74,7 +74,7 @@ type screen struct {
 
 // text returns the body and the line with the verdict.
 func (o *outcome) text(verbose bool, maxLines int) string {
-	return o.body(verbose, maxLines) + o.verdictWord() + ": " + o.counts() + "\n"
+	return o.body(verbose, maxLines) + verdictWord(o.status, o.verdicts) + ": " + o.counts() + "\n"
 }
 
 // body returns the lines before the verdict, and leaves room for that.
@@ -291,11 +291,12 @@ func caveatsOf(verdicts []property.Verdict) *diagnose.Caveats {
 	return (&diagnose.Diagnosis{Result: &runner.Result{Verdicts: verdicts}}).Caveats()
 }
 
-func (o *outcome) verdictWord() string {
-	if o.status == property.Violated && !runner.AnyIs(o.verdicts, property.Violated) {
+// verdictWord returns the verdict of a run, in text and in JSON.
+func verdictWord(status property.Status, verdicts []property.Verdict) string {
+	if status == property.Violated && !runner.AnyIs(verdicts, property.Violated) {
 		return scene.NotAsExpected
 	}
-	return o.status.String()
+	return status.String()
 }
 
 // counts returns the harm, the number of properties with each status, and the size of the run.

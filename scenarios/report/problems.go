@@ -90,16 +90,20 @@ func (r problemReport) others(list []problems.Problem, room *budget) (all string
 			told = room.takePart(r.headline(p))
 		}
 		if all += told; i == withAdvice && told != "" {
-			all += room.take(indented(r.advice.String())) + r.shown(room)
+			all += room.take(indented(r.advice.String()))
+		}
+		if i == withAdvice {
+			all += r.shown(room)
 		}
 	}
 	return all
 }
 
-// shown names the findings and limits that the advice does not, and gives the first one's workaround if the advice has none.
+// shown names the findings and limits that the advice does not, even without room for their titles. It gives the first one's workaround
+// if the advice has none.
 func (r problemReport) shown(room *budget) (told string) {
 	for _, f := range r.findings {
-		told += room.take(indented("finding: " + f.String()))
+		told += cmp.Or(room.takePart(indented("finding: "+f.String())), indented("finding: "+f.Label()))
 	}
 	if len(r.advice.Findings) == 0 && len(r.findings) > 0 && r.findings[0].IsBlamed() {
 		told += room.take(r.workarounds([]string{r.findings[0].Name}))
@@ -217,7 +221,6 @@ func (r problemReport) advise(p problems.Problem) (_ problems.Problem, aboutFlaw
 	case len(a.Findings) > 0:
 		return p, indented(a.String()) + indented(findings.Link(a.Findings[0], r.revision()))
 	case p.Finding != "":
-		p.Cause = result.Explanation{Fact: p.Cause, Finding: p.Finding}.Problem()
 		return p, indented(a.String()) + indented(findings.Link(p.Finding, r.revision()))
 	}
 	return p, indented(a.String())
@@ -262,6 +265,9 @@ func (r problemReport) tell(p problems.Problem) string {
 	}
 	if p.Remedy != "" {
 		p.Remedy = "Remedy: " + wording.Sentence(p.Remedy)
+	}
+	if p.Kind != problems.Warning && !slices.Contains(r.advice.Findings, p.Finding) { // those name it themselves
+		p.Cause = result.Explanation{Fact: p.Cause, Finding: p.Finding}.Problem()
 	}
 	inForce := ""
 	if !r.Verbose && r.said.once(p.Faults.Note) != "" { // the verbose report has the note

@@ -20,7 +20,7 @@ type Run struct {
 	Seed         *uint64               `json:"seed"`                  // null: the calm schedule
 	Protocol     runner.ReportProtocol `json:"protocol"`              // the design of the run
 	Faults       string                `json:"faults"`                // the level of faults
-	Verdict      string                `json:"verdict"`               // holds, violated, unknown or not-promised
+	Verdict      string                `json:"verdict"`               // holds, violated, not as expected, unknown or not promised
 	Harm         property.Harm         `json:"harm,omitempty"`        // the worst of the violations
 	Properties   []Property            `json:"properties"`            // the verdict on each
 	Violations   []Violation           `json:"violations"`            // in their order, of all properties
@@ -106,7 +106,7 @@ type Refusal struct {
 
 // OfRun returns the run as it is printed in JSON. name is how the command named the scenario; seed is nil on the calm schedule.
 func OfRun(r *diagnose.Diagnosis, name string, d *runner.Design, seed *uint64) *Run {
-	rep := &Run{Schema: "mirrorsim.run/1", Version: runner.Version, Scenario: name, Seed: seed, Faults: "none", Verdict: r.Verdict(),
+	rep := &Run{Schema: "mirrorsim.run/1", Version: runner.Version, Scenario: name, Seed: seed, Faults: "none",
 		Protocol: d.Report(), Simulation: runner.SimulationVersion(),
 		Properties: []Property{}, Violations: []Violation{}, NotPromised: []diagnose.Excuse{},
 		Accepted: []string{}, Failures: []Failure{}, Refused: []Refusal{}, Assertion: r.Assertion,
@@ -114,7 +114,7 @@ func OfRun(r *diagnose.Diagnosis, name string, d *runner.Design, seed *uint64) *
 		SkippedUs: int64(r.Skipped),
 		VirtualUs: int64(r.Virtual), Hash: fmt.Sprintf("%016x", r.Hash), Reproduce: runner.Reproduce(name, d, seed), StoppedEarly: r.Stopped,
 		Harm: runner.Worst(r.Verdicts...).Harm, Strict: r.Strict, Warnings: []warnings.Warning{}, NotExercised: []string{}}
-	if rep.StoppedEarly {
+	if rep.Verdict = verdictWord(r.Status(), r.Verdicts); rep.StoppedEarly {
 		return rep
 	}
 	for _, v := range r.Verdicts {

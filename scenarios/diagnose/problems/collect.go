@@ -214,14 +214,28 @@ func (c *collector) failedStatements() (list []Problem) {
 			p.Kind, p.Harm = Timeout, fmt.Sprintf("`%s` timed out: %s", f.Text, f.Actual)
 			p.Faults = c.run.FaultsInForceAt(f.Line)
 		}
+		p.Harm += c.citeNumberedStep(f)
 		for _, tp := range f.Partitions {
 			p.Topics = append(p.Topics, tp.Topic)
 		}
 		p.Cause, p.Remedy, p.Finding = explainFailure(f, blockers)
-		p.HasOwnCause = blockers.BelowMinISR != "" || blockers.Replication != ""
+		p.HasOwnCause = blockers.BelowMinISR != "" || blockers.Replication != "" || blockers.Failed != nil && blockers.Failed.Finding != ""
 		list = append(list, p)
 	}
 	return list
+}
+
+// citeNumberedStep returns a clause with the line of the step that an `expect error` names by its number, or "".
+func (c *collector) citeNumberedStep(f runner.Failure) string {
+	expected, ok := f.Do().(format.ErrorIs)
+	if !ok || expected.Last {
+		return ""
+	}
+	line := result.Cite(result.StepNumbered(c.table, expected.Step))
+	if line == "" {
+		return ""
+	}
+	return fmt.Sprintf("; step %d is %s", expected.Step, line)
 }
 
 // explainFailure returns what was in the way of a statement, and at most one remedy.
@@ -232,7 +246,7 @@ func explainFailure(f runner.Failure, b result.Blockers) (cause, remedy, finding
 		if remedy = b.Failed.Remedy(); remedy != "" { // the state can fill several lines, so the reader learns this first
 			facts = append(facts, "no `recover` has restarted the mirror")
 		}
-		facts = append(facts, b.Failed.State)
+		facts, finding = append(facts, b.Failed.State), cmp.Or(finding, b.Failed.Finding)
 	}
 	if f.Unfinished() {
 		facts = append(facts, b.Misdirected)

@@ -43,6 +43,7 @@ func (b Blockers) Situation() string {
 // FailedMirror describes the FAILED partitions that a wait depends on, and that are not retried any more.
 type FailedMirror struct {
 	State    string            // a clause on their topics
+	Finding  string            // the flaw that keeps them FAILED, or ""
 	Recovers []*format.Operate // the requests that restart them; empty if that helps none of them
 	// Refused says that one of their topics has had its latest request refused. A recover after that request would come too late.
 	Refused bool
@@ -72,7 +73,7 @@ func (m *FailedMirror) RecoverSteps() string {
 
 // Fact describes m without a claim that any step would let the wait finish.
 func (m *FailedMirror) Fact() string {
-	return lists.Join("; ", m.State, m.Remedy())
+	return Explanation{Fact: m.State, Remedy: m.Remedy(), Finding: m.Finding}.String()
 }
 
 // Remedy says what a further attempt takes. It is "" if no recover request helps.

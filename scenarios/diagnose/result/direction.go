@@ -86,11 +86,21 @@ func (q *directions) adviseReversal(c cause, t *truncation, b expect.Breach, lea
 		return c
 	}
 	const reversal = "%[1]s an affected topic's real clients were on %[2]s when those records were written, " +
-		"mirror only that topic from %[2]s to %[3]s instead."
-	c = c.orElse(directionSection, reversal, lead, t.destination, t.source)
+		"mirror only that topic from %[2]s to %[3]s instead%[4]s."
+	c = c.orElse(directionSection, reversal, lead, t.destination, t.source, q.oppositeStart(t))
 	return c.orElse(directionSection, "If those clients are to move to %s, close them first, wait for MIRRORING, "+
 		"add `until same-log` and then %s for the offset sync, `stop` the topic in that mirror, and add `until writable`.",
 		t.source, q.syncInterval().WaitStep())
+}
+
+// oppositeStart returns a clause with the step that mirrors in the other direction than t, or "" if the scenario has no such mirror.
+func (q *directions) oppositeStart(t *truncation) string {
+	for _, m := range q.scenario.Mirrors {
+		if m.From == t.destination && m.To == t.source {
+			return ", with a `start` in " + m.Name
+		}
+	}
+	return ""
 }
 
 // adviseFailback adds the advice to mirror the write w back from a promoted cluster. The failback must follow w, and precede the

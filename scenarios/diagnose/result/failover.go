@@ -128,6 +128,10 @@ func (q *failovers) promotedWithout(b expect.Breach, w *entry, to id.Cluster, si
 	if c, lost := q.leaders.lostWithLeader(x, w, to, stop, at); lost {
 		return c
 	}
+	chain := q.chainTo(w.Cluster, to, at)
+	if c, broken := q.brokenLink(chain, b, w, stop, at); broken {
+		return c
+	}
 	c := blame(stop, "it promoted %s before the mirror had caught up with %v.", q.name(to), q.producer(w))
 	if writer, _ := q.writer(w); w.Batch != nil && w.Batch.Transactional {
 		commit := q.steps.First(w.Moment, timeline.Is(func(a *format.Commit) bool { return a.Client == writer }))
@@ -138,6 +142,9 @@ func (q *failovers) promotedWithout(b expect.Breach, w *entry, to id.Cluster, si
 		case commit.Order > since.Order:
 			since = commit.Moment
 		}
+	}
+	if chain != nil {
+		return q.adviseChainCatchUp(c, chain, since, stop)
 	}
 	return q.adviseCatchUp(c, to, since, stop)
 }

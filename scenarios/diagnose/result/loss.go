@@ -7,7 +7,6 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
-	"mirrorsim/model/record"
 	"mirrorsim/scenarios/internal/expect"
 )
 
@@ -53,7 +52,7 @@ func (b *builder) addLosses(q *inquiry) int {
 	}
 	r, lost, listed := q.report, map[expect.Record]bool{}, map[absence]bool{}
 	causes, skips := newLossCauses(q), &skips{q, &groups{q}}
-	all := expect.Breaches(b.l, r)
+	all, copies := expect.Breaches(b.l, r), newFullCopies(b, q.topicID)
 	var unexplained []expect.Breach
 	for _, x := range r.Missing {
 		if ledger.Category(x.Fate) == ledger.LossUnexplained {
@@ -70,24 +69,17 @@ func (b *builder) addLosses(q *inquiry) int {
 			}
 			loss := Loss{Category: x.Category.String(), label: x.Category.Label()}
 			if x.On != x.Cluster {
-				loss.MissingFrom, loss.inLog = b.names.Cluster(x.On), x.Provisional() && b.isInLog(x)
+				loss.MissingFrom, loss.inLog = b.names.Cluster(x.On), x.Provisional() && hasInLog(b.l, x.On, x)
 			}
 			c := causes.causeOf(x)
+			if x.Provisional() {
+				c = copies.mention(c, x)
+			}
 			b.count(loss, x, q, c)
 			b.noteAvoidable(causes.failovers, x, c)
 		}
 	}
 	return len(lost)
-}
-
-// isInLog reports whether the cluster that has to serve a record has it in its log.
-func (b *builder) isInLog(x expect.Breach) bool {
-	log := b.l.Logs.OfCluster(b.l.Seek(x.Partition), x.On)
-	if log == nil {
-		return false
-	}
-	i := log.Position(x.Offset)
-	return i < len(log.Log) && log.Log[i].Now != nil && slices.Contains(log.Log[i].Now.Records, record.Record{Key: x.Key, Value: x.Value})
 }
 
 // addSkip adds a record that a group, or a consumer without one, has skipped.

@@ -83,6 +83,8 @@ func (t *Table) describe(same []Loss) Paragraph {
 		p.Offer = "The scenario already allows this loss."
 	} else if x.Allowance != "" && !expected && !t.isOfRunbook() {
 		p.Offer = t.offer(same)
+	} else if !p.Allowed {
+		p.Offer = t.wrongAllowance(x)
 	}
 	p.Cause = strings.TrimSpace(p.Cause + " " + p.Offer)
 	return p

@@ -52,6 +52,11 @@ func StepAt(t *Table, at Position) *format.Step {
 	return t.timeline.Log.Steps[at.Step-1].Step
 }
 
+// StepNumbered returns the step that has a number in `expect error`, or nil if it has not begun.
+func StepNumbered(t *Table, number int) *format.Step {
+	return StepAt(t, positionOf(t.timeline, func(s *step) bool { return s.Number == number }))
+}
+
 // IsNoRunbook reports whether the scenario is a finding, or a program has chosen its steps.
 func IsNoRunbook(t *Table) bool {
 	return t.timeline != nil && (t.scenario().Finding != nil || format.IsGenerated(t.scenario().Name))

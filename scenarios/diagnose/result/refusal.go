@@ -6,7 +6,7 @@ import "mirrorsim/scenarios/format"
 type Explanation struct {
 	Fact    string
 	Remedy  string // with its cost; "" if no remedy is safe
-	Finding string // the flaw that the remedy works around, or ""
+	Finding string // the flaw behind the fact, or ""
 
 	RepeatsAStop bool // the step is a stop of a topic that was already stopped
 }

@@ -31,6 +31,15 @@ var findings = map[edit]string{
 	fixAddedPartition: "grown-and-stopped",
 }
 
+// findingBehind returns the published flaw that keeps one of the topics in the way for good, or "". The copy of a replaced topic has to be
+// stopped before it can make room for the new one.
+func findingBehind(inTheWay []*Topic) string {
+	if slices.ContainsFunc(inTheWay, func(t *Topic) bool { return t.replaced && t.cannotStop && t.awaitsOperator() }) {
+		return "failed-and-never-stopped"
+	}
+	return ""
+}
+
 // Explain describes the topics that are in the way of a goal, and gives a remedy if one change helps them all.
 func Explain(goal Goal, inTheWay ...*Topic) result.Explanation {
 	return conflict{goal: goal, inTheWay: inTheWay}.explain()
@@ -53,6 +62,9 @@ func (c conflict) explain() result.Explanation {
 		x.Fact += "; " + rule
 	}
 	x.RepeatsAStop = c.goal == Stop && slices.ContainsFunc(c.inTheWay, func(t *Topic) bool { return t.desired == record.WantStopped })
+	if c.goal != Stop { // the refusal of a stop violates a property, which names the finding
+		x.Finding = findingBehind(c.inTheWay)
+	}
 	first := c.inTheWay[0]
 	edit := first.remedyFor(c.goal).edit
 	differs := func(t *Topic) bool { return t.remedyFor(c.goal).edit != edit || t.addressed != first.addressed }

@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
@@ -109,6 +110,11 @@ func (ts *topics) describeAlone(r reading, addressed id.Mirror, index int) *Topi
 	t.stateName = t.lead.state.Name(layout.Names)
 	t.uniform = !slices.ContainsFunc(r.states, func(s timeline.StoredState) bool { return s.State != t.lead.state })
 	t.neverStops = r.Desired == record.WantStopped && t.lead.state == record.Unknown && !layout.Protocol.StopsUnknown()
+	t.cannotStop = t.lead.state == record.Failed && layout.Protocol.StopFrom != protocol.StopFromAny
+	if source, ok := l.Metadata.Source(r.Cluster, r.Mirror); ok && timeline.Follows(r.Desired) {
+		namesake := ts.topicNamed(source, t.name)
+		t.replaced = namesake != 0 && namesake != r.Topic
+	}
 	t.hasFailed = ts.timeline.Mirrors.HasFailedSince(r.TopicOn, t.askedAt)
 	t.grown = stored.Partitions[r.Cluster].Index > t.askedAt
 	return t

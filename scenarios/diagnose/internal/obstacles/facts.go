@@ -58,6 +58,9 @@ func (t *Topic) predicate(goal Goal) string {
 	if t.desired != record.WantNone && goal.Desired() == t.desired && t.isSettled() && goal != Recover {
 		text = "already " + text
 	}
+	if t.class() == isSource && t.desired == record.WantNone {
+		return lists.Join(", and ", text, t.sourceClause(), t.requestClause(goal)) + "; the copy is " + t.onward.stateClause()
+	}
 	return lists.Join(", and ", text, t.omissionClause(goal), t.otherCopyClause(), t.sourceClause(), t.requestClause(goal))
 }
 
@@ -117,6 +120,8 @@ func (t *Topic) sourceClause() string {
 		return t.lead.obstacle.clause
 	case t.lead.source == sourceUnreachable:
 		return "the source, " + source + ", cannot be reached"
+	case t.replaced:
+		return "the source, " + source + ", has a new topic of that name"
 	case t.lead.source == sourceLacksIt && !t.neverStops:
 		return "missing on the source, " + source
 	case t.lead.state == record.Failed && !t.lead.promoted:

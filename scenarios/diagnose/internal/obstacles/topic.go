@@ -29,6 +29,8 @@ type Topic struct {
 	onward      *Topic // a copy that follows this cluster; nil if there is none
 	rival       *Topic // see topics.rivalOf; nil if there is none
 	hasFailed   bool   // a partition has been FAILED since the desired state was set
+	replaced    bool   // its source has deleted it, and has a new topic of that name
+	cannotStop  bool   // the lead is FAILED, and this protocol refuses to stop such a partition
 	inLoop      bool   // the sources of running mirrors lead back to this cluster
 
 	// These fields are about the mirror that a request names. Without a request, that is the topic's own.

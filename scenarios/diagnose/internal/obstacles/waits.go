@@ -161,7 +161,7 @@ func (w *waits) failedMirror(copies []awaitedCopy) *result.FailedMirror {
 	if len(failed) == 0 {
 		return nil
 	}
-	m.State = Facts(AwaitCopy, failed...)
+	m.State, m.Finding = Facts(AwaitCopy, failed...), findingBehind(failed)
 	return m
 }
 
