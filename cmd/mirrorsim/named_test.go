@@ -11,7 +11,7 @@ import (
 const namedInputs = "named/"
 
 const (
-	hasFullCopy      = "west, has every record, but no `stop` has promoted it"
+	hasFullCopy      = "unpromoted standby, west, has every record"
 	deadSourceFlaw   = "finding:? failover-with-dead-source"
 	neverStoppedFlaw = "finding failed-and-never-stopped"
 	hasNewTopic      = "east, has a new topic of that name"
@@ -22,7 +22,7 @@ var namedResults = map[string]rightResult{
 	"wrong-allowance": {exit: 1, want: "`lost` does not cover these records, which count as `overtaken`.* overtaken east/jobs-.<=5"},
 	"broken-link": {exit: 1, unwanted: "before the mirror had caught up",
 		want: "Caused by line \\d+ .`fault cut a>b`.: the mirror could not copy from a to b .* End that fault.*`until same-log a/. c/.`"},
-	"full-copy":        {exit: 1, want: hasFullCopy + ".* " + deadSourceFlaw},
+	"full-copy":        {exit: 1, want: hasFullCopy + ", but refuses a `stop` ." + deadSourceFlaw},
 	"recreated-source": {exit: 1, want: hasNewTopic + " .see the " + neverStoppedFlaw, unwanted: "missing on the source"},
 	"lost-race":        {exit: 1, want: "it promoted west before the mirror had caught up", unwanted: blamesTimer},
 }

@@ -52,11 +52,11 @@ func (b *fullCopies) mention(c cause, x expect.Breach) cause {
 	if i < 0 {
 		return c
 	}
-	sentence := fmt.Sprintf(" The standby, %s, has every record, but no `stop` has promoted it.", b.names.Cluster(copies[i]))
+	sentence := fmt.Sprintf(" The unpromoted standby, %s, has every record", b.names.Cluster(copies[i]))
 	if b.refusesStop(copies[i]) {
-		sentence += " A stop is refused while the mirror is FAILED (see the finding failover-with-dead-source)."
+		sentence += ", but refuses a `stop` (finding failover-with-dead-source)"
 	}
-	c.text, c.kind = c.text+sentence, c.kind+sentence
+	c.text, c.kind = c.text+sentence+".", c.kind+sentence
 	return c
 }
 
