@@ -22,7 +22,7 @@ func TestSeveralScenariosGetOneJSONObjectEach(t *testing.T) {
 		noError(t, json.Unmarshal([]byte(line), &got))
 		verdicts += got.Scenario + " " + got.Verdict + "\n"
 	}
-	if code != 1 || verdicts != lossyRunbook+" violated\nF1 holds\n" {
+	if code != 1 || verdicts != lossyRunbook+" not as expected\nF1 holds\n" {
 		t.Errorf("exit %d\n%s%s", code, verdicts, diag)
 	}
 }
