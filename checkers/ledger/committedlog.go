@@ -30,6 +30,7 @@ type CommittedLog struct {
 	Excuse        string
 	ExcusedAt     uint64 // index of its event
 	mayLackWrites id.Set // replicas that may be elected cleanly, although they may have lost writes and have not caught up again
+	wiped         id.Set // those of them that have lost their disk
 
 	wasCorrupt bool // corrupt has been above 0
 	corrupt    int  // batches that were corrupted and not repaired, even if they are gone
@@ -44,7 +45,7 @@ type newestLeader struct {
 	unclean    bool  // there was an unclean election since a leader last took over
 	lostWrites bool  // the whole ISR has lost power since then
 
-	lostBeforeFailover bool // a failover from this cluster was done while lostWrites was set, so the fault precedes it
+	lostBeforeFailover id.Set // the replicas whose latest loss of writes precedes a failover that was done while lostWrites was set
 
 	removedStart int64 // the log start offset of its log, if a reassignment has removed that since it took over
 }
@@ -85,6 +86,7 @@ func (g *CommittedLog) noteLogStart(s *Shadow) {
 // suspect records that some brokers may have lost writes. If no electable replica is intact, durability is no longer promised.
 func (g *CommittedLog) suspect(brokers id.Set, r *Registration, index uint64) {
 	g.mayLackWrites = (g.mayLackWrites | brokers) & (r.ISR | r.eligible | r.lastKnown)
+	g.wiped &= g.mayLackWrites
 	if electable := r.Electable(); electable != 0 && electable&^g.mayLackWrites == 0 {
 		g.ExcusedBelow, g.ExcusedAt, g.newestLeader.lostWrites = r.LeaderEpoch+1, index, true
 		g.Excuse = "loss of power or disk on every in-sync or eligible replica"
@@ -92,7 +94,20 @@ func (g *CommittedLog) suspect(brokers id.Set, r *Registration, index uint64) {
 }
 
 // trust records that a broker lacks no write, or that what it lacks has been accounted for.
-func (g *CommittedLog) trust(broker id.Node) { g.mayLackWrites = g.mayLackWrites.Without(broker) }
+func (g *CommittedLog) trust(broker id.Node) {
+	g.mayLackWrites, g.wiped = g.mayLackWrites.Without(broker), g.wiped.Without(broker)
+}
+
+// diskLost records that a suspect broker has lost its whole log. From then on, that is the reason for whatever it lacks.
+func (g *CommittedLog) diskLost(broker id.Node) {
+	g.wiped = g.wiped.With(broker) & g.mayLackWrites
+	g.newestLeader.lostBeforeFailover = g.newestLeader.lostBeforeFailover.Without(broker)
+}
+
+// isWiped reports whether every electable replica has lost its disk. History still lists their batches as held until one of them leads.
+func (g *CommittedLog) isWiped(r *Registration) bool {
+	return g.newestLeader.lostWrites && r.Electable() != 0 && r.Electable()&^g.wiped == 0
+}
 
 func (g *CommittedLog) electedUncleanly(leader string, epoch int32, index uint64) {
 	g.ExcusedBelow = max(g.ExcusedBelow, epoch)
@@ -120,7 +135,10 @@ func (g *CommittedLog) replaceHolder(broker id.Node, epoch int32) {
 // and cannot be elected does not show what the electable replicas have lost.
 func (g *CommittedLog) leaderTookOver(leader id.Node, r *Registration) {
 	h, deposed := &g.newestLeader, r.Leader != leader && !r.Electable().Has(leader)
-	h.unclean, h.lostWrites, h.lostBeforeFailover = false, h.lostWrites && deposed, h.lostBeforeFailover && deposed
+	h.unclean = false
+	if !deposed {
+		h.lostWrites, h.lostBeforeFailover = false, 0
+	}
 	g.trust(leader)
 }
 
@@ -134,8 +152,12 @@ func (g *CommittedLog) replicaRemoved(broker id.Node, s *Shadow) {
 	}
 }
 
-// failedOver records a failover away from this cluster. What a broker has lost shows only once it has restarted.
-func (g *CommittedLog) failedOver() { g.newestLeader.lostBeforeFailover = g.newestLeader.lostWrites }
+// failedOver records a failover away from this cluster. What a power loss has removed shows only once a broker has restarted.
+func (g *CommittedLog) failedOver() {
+	if g.newestLeader.lostWrites {
+		g.newestLeader.lostBeforeFailover = g.mayLackWrites
+	}
+}
 
 func (g *CommittedLog) countCorruption(flip typed.Corrupted) {
 	if flip.Corrupt {
@@ -163,9 +185,9 @@ func (g *CommittedLog) unshare() { g.History = g.History.Clone() }
 
 func (g *CommittedLog) appendState(dst []byte) []byte {
 	h := &g.newestLeader
-	dst = Words(dst, g.History.Digest(), uint64(h.epoch)<<11|uint64(h.node)<<3|flagBits(h.lostBeforeFailover, h.unclean, h.lostWrites),
+	dst = Words(dst, g.History.Digest(), uint64(h.epoch)<<11|uint64(h.node)<<3|flagBits(h.unclean, h.lostWrites),
 		uint64(h.removedStart), uint64(g.highestStart), uint64(g.ExcusedBelow), uint64(g.mayLackWrites), uint64(g.corrupt)<<1|id.Bit64(g.wasCorrupt),
-		uint64(len(g.deleting)))
+		uint64(g.wiped), uint64(h.lostBeforeFailover), uint64(len(g.deleting)))
 	for _, d := range g.deleting {
 		dst = Words(dst, uint64(d.before), uint64(d.reached))
 	}

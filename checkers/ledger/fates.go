@@ -241,20 +241,49 @@ func (t tracker) truncated(s *Shadow, gone []Entry, cause event.TruncateCause) {
 				x.Fate = committed.Faulted
 			}
 		}
+		recopied := &t.pt.Loss.Recopied
+		listedBefore := len(recopied.Live)
 		t.remove(x)
+		if len(recopied.Live) > listedBefore {
+			recopied.Live[listedBefore].compacted = t.compactedOnSource(x.Batch)
+		}
 	}
+}
+
+// source returns the cluster that this one is a copy of, or NoCluster.
+func (t tracker) source() id.Cluster {
+	if source := t.Mirrors.RunningFrom(t.cp, t.c); source != NoCluster {
+		return source
+	}
+	return t.Mirrors.Upstream(t.pt, t.c)
+}
+
+// compactedOnSource returns the offsets of b that the source's cleaner has removed.
+func (t tracker) compactedOnSource(b *record.Batch) (offsets []int64) {
+	source := t.source()
+	if source == NoCluster {
+		return nil
+	}
+	log := t.Logs.OfCluster(t.pt, source)
+	if log == nil || !log.Mirrors(b) {
+		return nil
+	}
+	for k := range book.KeysOf(b) {
+		if !log.At(b.Base).HoldsAt(k.Offset) {
+			offsets = append(offsets, k.Offset)
+		}
+	}
+	return offsets
 }
 
 // truncationFate justifies a leader's truncation of x, or returns None. A mirror may give up whatever its source lacks, unless it
 // is responsible for the batch: as the active cluster, as its writer before any failover, or as the heir of a deleted source.
 // An active cluster that is re-pointed to an unrelated source stays responsible until it has aligned: no LME covers its records.
+// That excludes its copy of a batch that another cluster's failover has left behind.
 // It is not responsible for a batch that it has copied in this run and that a fault has removed from the source.
 // Whether the active cluster lacks a batch legitimately was decided when it lost the batch, or at the failover.
 func (t tracker) truncationFate(x *committed.Batch, cause event.TruncateCause) committed.Fate {
-	loss, source := &t.pt.Loss, t.Mirrors.RunningFrom(t.cp, t.c)
-	if source == NoCluster {
-		source = t.Mirrors.Upstream(t.pt, t.c)
-	}
+	loss, source := &t.pt.Loss, t.source()
 	if source == NoCluster {
 		return committed.None
 	}
@@ -271,7 +300,8 @@ func (t tracker) truncationFate(x *committed.Batch, cause event.TruncateCause) c
 	lastCopy := !demoted && t.cp.followed && x.Mirrored > t.cp.Began && from.born > 0 && !t.Histories.WasBelowLogStart(t.pt, x.Batch) &&
 		sourceFateIs(committed.Deleted)
 	sourceLost := !x.Produced && x.Mirrored > t.cp.Began && sourceFateIs(committed.Faulted)
-	active := loss.answersFor(t.c) || loss.repointed.Has(t.c) && !t.cp.followed && !trimmed && t.pt.book.Promises(x.Batch)
+	repointed := loss.repointed.Has(t.c) && !t.cp.followed && (x.Produced || !t.pt.leftOnOldSource(t.c, x.Batch))
+	active := loss.answersFor(t.c) || repointed && !trimmed && t.pt.book.Promises(x.Batch)
 	protected := !promoting && !x.Expired && !sourceLost && (active || lastCopy || local && !failedOver && !trimmed)
 	switch {
 	case cause == event.CutToLastStable:

@@ -16,6 +16,8 @@ type Loss struct {
 	failovers uint64 // in Losses.Lost: a bit set of the failovers that left it behind, by index; the last bit stands for the rest
 
 	afterFailover bool // in Losses.faulted: a failover had left it behind on this cluster before the fault struck
+
+	compacted []int64 // in Losses.Recopied: the offsets that the source had compacted away, and so were not to be copied again
 }
 
 // LossList is what stands under one heading of the loss report, in the order in which it was listed. A report is as long as what
@@ -159,7 +161,10 @@ func (x *Losses) appendState(dst []byte) []byte {
 		all := list.All()
 		for _, g := range slices.Concat(all, list.Held) {
 			dst = Words(dst, uint64(g.Cluster)<<2|flagBits(g.trimmed, g.afterFailover), uint64(g.Batch.Base), uint64(g.Batch.CRC), g.failovers,
-				uint64(g.Batch.LeaderEpoch))
+				uint64(g.Batch.LeaderEpoch), uint64(len(g.compacted)))
+			for _, offset := range g.compacted {
+				dst = Words(dst, uint64(offset))
+			}
 		}
 		dst = Words(dst, uint64(len(all)), uint64(len(list.Held)))
 	}

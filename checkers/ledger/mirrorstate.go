@@ -146,6 +146,12 @@ func (m *MirrorState) recoverySucceeded(op uint32) {
 // WasRecovered reports whether a RecoverMirrorTopics request has succeeded that was sent after the last change of the state.
 func (m *MirrorState) WasRecovered() bool { return m.recovered > m.moved }
 
+// IsStarting reports whether the partition is on its way to MIRRORING: it aligns its log, or has yet to act on a RecoverMirrorTopics request.
+func (m *MirrorState) IsStarting() bool {
+	aligns := func(x MirrorEntry) bool { return x.state == record.Preparing || x.state == record.EpochFencing }
+	return m.State == record.Failed && m.WasRecovered() || slices.ContainsFunc(m.Mirrors, aligns)
+}
+
 // describe keeps the last DescribeMirrors response of each mirror.
 func (m *MirrorState) describe(d Description) {
 	m.Described = append(slices.DeleteFunc(slices.Clone(m.Described), func(x Description) bool { return x.Mirror == d.Mirror }), d)

@@ -310,6 +310,9 @@ func (ls *Logs) foldBrokerCrashed(n id.Node, crash typed.Crashed, index uint64) 
 		}
 		if cp := pt.In[l.Cluster(n)]; crash.Cause.LosesWrites() && n < id.MaxBrokers {
 			cp.suspect(id.SetOf(n), &cp.Registration, index)
+			if crash.Cause == event.DiskLost {
+				cp.diskLost(n)
+			}
 		}
 		l.Mirrors.weighSides(pt)
 	}

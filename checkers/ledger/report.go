@@ -263,6 +263,9 @@ func (a *audit) records(from []Loss) []LostRecord {
 	var all []LostRecord
 	for _, x := range from {
 		for k := range book.KeysOf(x.Batch) {
+			if slices.Contains(x.compacted, k.Offset) {
+				continue
+			}
 			w := a.pt.book.Find(k)
 			all = append(all, LostRecord{x.Cluster, k.Offset, x.Batch.LeaderEpoch, k.Key, k.Value, w != nil && w.Acknowledged})
 		}

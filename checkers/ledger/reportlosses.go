@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/internal/facts/production"
+	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -78,7 +79,7 @@ func (x *Losses) Departure(c id.Cluster) departure {
 }
 
 // recordFailover is called when STOPPED is stored. A stop whose STOPPED is stored twice is one failover.
-func (pr *Production) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
+func (pr *Production) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster, index uint64) {
 	l := pr.ledger
 	st, x := cp.Stop, &pt.Loss
 	f := Failover{Source: l.Metadata.SourceCluster(c, st.Mirror), Destination: c, Mirror: st.Mirror, Run: st.Run, Boundary: st.Boundary,
@@ -99,6 +100,7 @@ func (pr *Production) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 		f.ByDeletion = f.SourceDeleted && l.Topology.StopsDeleted
 		source = l.Logs.OfCluster(pt, f.Source)
 		pt.In[f.Source].failedOver()
+		l.Histories.recordWiped(pt, &f, index)
 	}
 	own := l.Logs.OfCluster(pt, c)
 	if source != nil && own != nil {
@@ -113,6 +115,23 @@ func (pr *Production) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 	pr.recordPromotion(pt)
 	if source != nil && own != nil && f.Boundary >= 0 {
 		pr.recordUnmirrored(pt, &x.Failovers[len(x.Failovers)-1], own, source, st.sourceStood)
+	}
+}
+
+// recordWiped records the batches that the destination of f lacks as damage, if the source has lost them with its disks. The failover
+// has then left nothing behind, whether or not the source ever restarts. index is that of the present event.
+func (hs *Histories) recordWiped(pt *Part, f *Failover, index uint64) {
+	from, to := pt.In[f.Source], pt.In[f.Destination]
+	if !from.isWiped(&from.Registration) {
+		return
+	}
+	for _, x := range from.History.Batches {
+		if x.Held && x.Committed > 0 && x.Last >= f.Boundary && !to.History.Holds(x.Batch) {
+			why := from.Excuse + " removed " + spell.Batch(x.Batch) + " of " + hs.ledger.Where(pt, f.Source)
+			from.History.Damage(x.Batch, index, why)
+			hs.noteDamage(pt, why)
+			pt.Loss.faulted.Add(f.Source, x.Batch)
+		}
 	}
 }
 
@@ -276,11 +295,22 @@ func (pt *Part) list(c id.Cluster, b *committed.Batch) {
 	if list == nil || b.Fate >= committed.Faulted && pt.activeHolds(c, b.Batch) {
 		return
 	}
-	g := Loss{Cluster: c, Batch: b.Batch}
-	g.afterFailover = b.Fate == committed.Faulted && !pt.In[c].newestLeader.lostBeforeFailover && g.isIn(x.leftByFailovers())
+	g, leader := Loss{Cluster: c, Batch: b.Batch}, &pt.In[c].newestLeader
+	g.afterFailover = b.Fate == committed.Faulted && !leader.lostBeforeFailover.Has(leader.node) && g.isIn(x.leftByFailovers())
 	if list.add(g); b.Fate == committed.Recopied && x.answersFor(c) {
 		x.owed.Add(c, b.Batch)
 	}
+}
+
+// leftOnOldSource reports whether b is from a cluster other than c that has handed production to the active cluster without it.
+func (pt *Part) leftOnOldSource(c id.Cluster, b *record.Batch) bool {
+	for old := range id.Cluster(len(pt.In)) {
+		d := pt.Loss.Departure(old)
+		if old != c && d.covers(b) && d.To == pt.Loss.Authority && pt.In[old].History.Find(b) != nil {
+			return true
+		}
+	}
+	return false
 }
 
 // activeHolds reports whether a cluster other than c is the active one and has b.

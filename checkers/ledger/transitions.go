@@ -110,7 +110,7 @@ func (ms *Mirrors) takeEffect(pt *Part, c id.Cluster, version stateVersion, inde
 	case record.Stopped:
 		cp.end()
 		if cp.Stop.Active && stored.Before != record.Stopped { // else a new leader only says it again
-			l.Production.recordFailover(pt, cp, c)
+			l.Production.recordFailover(pt, cp, c, index)
 		}
 	}
 	ms.weighSides(pt)

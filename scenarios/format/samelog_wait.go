@@ -2,6 +2,7 @@ package format
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -15,6 +16,8 @@ type equivalentLogs SameLog
 type mirrorView interface {
 	// Mirrors reports whether tp is to be mirrored from the source cluster, directly or through other clusters.
 	Mirrors(tp TP, source string) bool
+	// IsStarting reports whether the mirror of tp is on its way to MIRRORING.
+	IsStarting(tp TP) bool
 }
 
 // resetView is the optional part of a View that says how a reset marker ends the transactions that are open below it.
@@ -37,8 +40,24 @@ func forWait(e Expectation) Expectation {
 // AppendText appends the condition.
 func (e equivalentLogs) AppendText(dst []byte) []byte { return SameLog(e).AppendText(dst) }
 
-// Check reports the first difference that compaction and retention do not explain.
+// Check also waits for a mirror between the two logs that is starting. Until it runs, it may truncate the copy, and cannot be stopped.
 func (e equivalentLogs) Check(v View) error {
+	if err := e.compare(v); err != nil {
+		return err
+	}
+	return cmp.Or(checkStarted(v, e.A, e.B), checkStarted(v, e.B, e.A))
+}
+
+// checkStarted returns an error if tp is to be a copy of source, and its mirror is starting.
+func checkStarted(v View, tp, source TP) error {
+	if view, ok := v.(mirrorView); ok && view.Mirrors(tp, source.Cluster) && view.IsStarting(tp) {
+		return fmt.Errorf("the logs are equal, but the mirror of %v is still starting", tp)
+	}
+	return nil
+}
+
+// compare reports the first difference that compaction and retention do not explain.
+func (e equivalentLogs) compare(v View) error {
 	a, foundA := v.Log(e.A)
 	b, foundB := v.Log(e.B)
 	if !foundA || !foundB {

@@ -60,6 +60,7 @@ func (s *simulation) answer(answers *[questions]answerer, idle idleGroups, r *Pl
 		}
 		f.Predict(&in, &prediction)
 		answers[Lost].lost(p, &prediction)
+		answers[Lost].abandoned(p, &prediction)
 		answers[Discarded].discarded(p, &prediction)
 		answers[s.askedOrFirst(Discarded)].openCompactedFailback(p, &prediction)
 		expired.add(s.study, p, &prediction)

@@ -33,6 +33,17 @@ func (a *answerer) lost(p *part, f *forecast.Prediction) {
 	}
 }
 
+// abandoned adds to Q1 the records that a rollback without a failback leaves on the promoted cluster.
+func (a *answerer) abandoned(p *part, f *forecast.Prediction) {
+	for c := range letters {
+		if loss := &f.Abandoned[c]; loss.Most > 0 && a.countable(p) {
+			i := a.removal("lost", p, c, loss)
+			i.Why = "the producers return to " + a.Clusters[1-c].Name + ", and no mirror copies the records that are left on " + i.Cluster
+			a.add(p, i, &loss.Tally)
+		}
+	}
+}
+
 // discarded answers Q2 for a partition.
 func (a *answerer) discarded(p *part, f *forecast.Prediction) {
 	for c := range letters {

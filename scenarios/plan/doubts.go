@@ -21,7 +21,7 @@ func (s *simulation) doubts() map[*part]string {
 			refused[p.load] = p
 		}
 	}
-	doubts := map[*part]string{}
+	doubts, refusedFor := map[*part]string{}, s.wholeRefusals()
 	for _, p := range s.parts {
 		dest := &p.sides[p.to]
 		switch other := refused[p.load]; {
@@ -44,7 +44,8 @@ func (s *simulation) doubts() map[*part]string {
 		case s.settings.LatencyBetween+s.settings.LatencyInside > maxLatency:
 			doubts[p] = fmt.Sprintf("with latencies above %v, records can be in flight for longer than the forecast allows", maxLatency)
 		default:
-			doubts[p] = cmp.Or(s.unexplainedGrowth(p), s.unknownRate(p), s.unknownMinISR(p, 0), s.unknownMinISR(p, 1))
+			doubts[p] = cmp.Or(refusedWithOther(p, refusedFor), s.unexplainedGrowth(p), s.unknownRate(p),
+				s.unknownMinISR(p, 0), s.unknownMinISR(p, 1))
 		}
 	}
 	return doubts
@@ -85,6 +86,31 @@ func (s *simulation) refusedStep(p *part) int {
 		}
 	}
 	return -1
+}
+
+// wholeRefusals returns, for each step, a partition whose state gets the whole request refused in some run, or nil.
+func (s *simulation) wholeRefusals() []*part {
+	refusedFor := make([]*part, len(s.Steps))
+	for _, c := range s.classes {
+		for _, b := range c.results.problems.bins {
+			if b.value.wholly {
+				refusedFor[b.value.step] = cmp.Or(refusedFor[b.value.step], c.parts[0])
+			}
+		}
+	}
+	return refusedFor
+}
+
+// refusedWithOther says that a request for p is refused because of another topic, or returns "". p is simulated without that topic, so
+// its own runs accept the request.
+func refusedWithOther(p *part, refusedFor []*part) string {
+	for k, other := range refusedFor {
+		isRefusal := func(b bin[stepProblem]) bool { return b.value.refused && b.value.step == k }
+		if other != nil && p.load.applies[k] && !slices.ContainsFunc(p.class.results.problems.bins, isRefusal) {
+			return fmt.Sprintf("step %d is refused for %s, and so for every topic of the request", k+1, other.title())
+		}
+	}
+	return ""
 }
 
 // mayNeverRetry reports whether p is FAILED for a reason that may not be retryable.

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/plan/internal/forecast"
 	"mirrorsim/scenarios/runner"
 )
@@ -41,6 +42,7 @@ type stepProblem struct {
 	step    int
 	why     string
 	refused bool
+	wholly  bool // the refusal is of a kind that can hit every topic of the request
 }
 
 // finish completes the outcome at the end of the run.
@@ -65,12 +67,13 @@ func (o *observer) finish(r *runner.Result) *outcome {
 	x.removed[Discarded] = len(loss.Discarded) > 0 // the trace shows the log start offsets, and so the trimmed records
 	for _, refusal := range r.Refused {
 		if l := o.lines[refusal.Line]; l.cue == requestCue {
-			x.problems = append(x.problems, stepProblem{l.step, "the request was refused with " + refusal.Code.String(), true})
+			x.problems = append(x.problems, stepProblem{step: l.step, why: "the request was refused with " + refusal.Code.String(),
+				refused: true, wholly: refusal.Code == wire.InvalidClusterMirrorState})
 		}
 	}
 	for _, open := range r.Unanswered {
 		if l := o.lines[open.Line]; l.cue == requestCue {
-			x.problems = append(x.problems, stepProblem{l.step, "the request got no response", true})
+			x.problems = append(x.problems, stepProblem{step: l.step, why: "the request got no response", refused: true})
 		}
 	}
 	for _, f := range r.Failures {

@@ -202,6 +202,13 @@ func (v view) Mirrors(tp format.TP, source string) bool {
 	return false
 }
 
+// IsStarting reports whether the mirror of tp is on its way to MIRRORING.
+func (v view) IsStarting(tp format.TP) bool {
+	c, p := v.partition(tp)
+	part := v.Ledger().Seek(p)
+	return part != nil && part.In[c].IsStarting()
+}
+
 // Code is the result of a step.
 func (v view) Code(step int) (wire.Code, bool) { return v.watch().calls.Result(step) }
 

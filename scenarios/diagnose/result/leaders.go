@@ -34,6 +34,9 @@ func (q *leaders) faulted(b expect.Breach, w *entry) cause {
 			"That is a hazard of Kafka's last known leader, which is elected once no replica is eligible.", emptied)
 	}
 	remover := q.remover(b, w, removal)
+	if wipe := q.lastWipe(b.Cluster); wipe != nil && removal == nil && remover == nil {
+		return blame(wipe, "after it, no replica of %s that can lead has %s.", q.name(b.Cluster), lacks)
+	}
 	cut := q.followedBy(removal)
 	if cut == nil {
 		return blame(remover, "it left %s with a leader that lacks %s.", q.name(b.Cluster), lacks)
@@ -48,6 +51,14 @@ func (q *leaders) faulted(b expect.Breach, w *entry) cause {
 		return c
 	}
 	return c.advise("To keep that copy, `pause` the topic before %s, and fail over to %s instead.", deadline.Ref(), q.name(cut.Cluster))
+}
+
+// lastWipe returns the last step that has emptied a disk of cluster c, or nil.
+func (q *leaders) lastWipe(c id.Cluster) *step {
+	return q.steps.Last(q.log.End(), func(s *step) bool {
+		f := q.faults.FaultOn(s, c, q.log.End())
+		return f != nil && f.Kind == faults.EmptyDisk
+	})
 }
 
 // remover returns the election or the fault that removed the record of b from its cluster, or nil. removal is nil if none was recorded.

@@ -22,7 +22,7 @@ func (ls *losses) checkAvoidableLosses() {
 		return
 	}
 	for _, e := range all {
-		accepts := losses.AcceptedBy(e.Do, all, ls.run.Checked())
+		accepts := losses.AcceptedBy(e.Do, ls.run.Checked())
 		accepted := slices.DeleteFunc(slices.Clone(unstated), func(x result.Avoidable) bool { return !accepts(x.Breach) })
 		if len(accepted) > 0 {
 			d := diagnosis{symptom: "accepts " + result.DescribeAvoidable(accepted), ruledOutBy: format.NoLoss{}}

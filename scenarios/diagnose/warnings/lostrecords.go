@@ -48,7 +48,7 @@ func (ls *losses) isAccepted(b expect.Breach) bool {
 		case isNoLoss:
 			return ls.allowedBy(&e)(b)
 		case expect.IsBound(e.Do): // the run fails by a bound that is exceeded
-			return ls.run.Losses().NamesCluster(e.Do, b) && (acceptsSome(e.Do) || !ls.run.isSkipped(&e))
+			return ls.run.Losses().NamesKind(e.Do, b) && (acceptsSome(e.Do) || !ls.run.isSkipped(&e))
 		}
 		return ls.hasShown(e.Do, b)
 	})
@@ -58,7 +58,7 @@ func (ls *losses) isAccepted(b expect.Breach) bool {
 func (ls *losses) allowedBy(e *format.Expect) func(expect.Breach) bool {
 	key := e.String()
 	if ls.allowed[key] == nil {
-		ls.allowed[key] = ls.run.Losses().AcceptedBy(e.Do, ls.run.Layout().Scenario.Expect, ls.run.Checked())
+		ls.allowed[key] = ls.run.Losses().AcceptedBy(e.Do, ls.run.Checked())
 	}
 	return ls.allowed[key]
 }

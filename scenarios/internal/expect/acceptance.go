@@ -14,8 +14,8 @@ func IsLimit(e format.Expect) bool {
 	return len(noLoss.Allowances) > 0 || IsBound(e.Do)
 }
 
-// AcceptedBy returns a test of whether an allowance of e, or e as a bound, accepts a breach. all has the scenario's expectations.
-func (k Counter) AcceptedBy(e format.Expectation, all []format.Expect, v format.View) func(Breach) bool {
+// AcceptedBy returns a test of whether an allowance of e, or e as a bound, accepts a breach.
+func (k Counter) AcceptedBy(e format.Expectation, v format.View) func(Breach) bool {
 	if noLoss, ok := AsNoLoss(e); ok {
 		a := k.allowancesOver(k.Reports(noLoss.NoLoss), noLoss.Allowances)
 		return func(b Breach) bool { return k.covers(noLoss.NoLoss, b.Partition) && a.accepts(b) }
@@ -24,16 +24,10 @@ func (k Counter) AcceptedBy(e format.Expectation, all []format.Expect, v format.
 	if !ok || !bound.AtMost || bound.N == 0 || bound.Check(v) != nil {
 		return func(Breach) bool { return false }
 	}
-	return func(b Breach) bool {
-		namedByBound := slices.ContainsFunc(all, func(other format.Expect) bool {
-			x, ok := other.Do.(format.ReportIs)
-			return ok && x.AtMost && k.listsInCategory(x, b)
-		})
-		return k.listsInCategory(bound, b) || !namedByBound && k.Counts(bound, b)
-	}
+	return func(b Breach) bool { return k.listsInCategory(bound, b) }
 }
 
-// Bounded returns the breaches that a bound which is met now counts.
+// Bounded returns the breaches that a bound which is met now accepts.
 func (k Counter) Bounded(all []format.Expect, v format.View) map[Breach]bool {
 	bounded := map[Breach]bool{}
 	for _, e := range all {
@@ -41,7 +35,7 @@ func (k Counter) Bounded(all []format.Expect, v format.View) map[Breach]bool {
 		if !ok || !BoundsRecords(bound) {
 			continue
 		}
-		accepts := k.AcceptedBy(bound, all, v)
+		accepts := k.AcceptedBy(bound, v)
 		for _, report := range k.Reports(format.NoLoss{TP: bound.TP}) {
 			for _, b := range k.breaches(&report) {
 				bounded[b] = bounded[b] || accepts(b)

@@ -45,9 +45,9 @@ func (k Counter) Counts(e format.Expectation, b Breach) bool {
 	return ok && k.covers(noLoss.NoLoss, b.Partition)
 }
 
-// NamesCluster is false if e counts lost records on another cluster than that of b. A bound also counts the losses of the other clusters,
-// but does not say that those are intended.
-func (k Counter) NamesCluster(e format.Expectation, b Breach) bool {
+// NamesKind is false if e counts lost records of another category or cluster than that of b. A bound also counts those, but does not say
+// that they are intended.
+func (k Counter) NamesKind(e format.Expectation, b Breach) bool {
 	count, ok := e.(format.ReportIs)
-	return !ok || k.names(count.TP, b.Cluster, b.Partition) || k.listsInCategory(count, b)
+	return !ok || k.listsInCategory(count, b)
 }

@@ -36,12 +36,13 @@ func (o *downtime) backdate(since id.Duration) {
 	}
 }
 
-// outages are those of one partition. An old source that still accepts writes does not help the clients that have left it, so each
-// promoted cluster is measured on its own too. Only the end of the run tells whether its promotion was a drill.
+// outages are those of one partition. An old source or a drill's copy that accepts writes does not help production's clients, so each
+// cluster is measured on its own too. Only the end of the run tells which of them was in production.
 type outages struct {
 	on         []downtime // by cluster, wherever production is
 	everywhere downtime
-	promoted   []downtime // by the ledger's failover
+	local      []localOutage // oldest first
+	authority  id.Cluster    // the ledger's, at the latest measurement
 	named      namedOutage
 
 	accepts []Acceptance // now, by cluster, wherever production is
@@ -66,31 +67,43 @@ func (all *outages) measureNamed(pt *ledger.Part, writable []bool, now id.Durati
 	o.set(inProduction && all.everywhere.began && pt.In[o.cluster].Registered && !writable[o.cluster], now)
 }
 
-// measurePromoted notes which clusters accept the writes of pt now.
-func (all *outages) measurePromoted(pt *ledger.Part, writable []bool, now id.Duration) {
-	failovers := pt.Loss.Failovers
-	all.promoted = append(all.promoted, make([]downtime, len(failovers)-len(all.promoted))...)
-	inProduction := -1
-	for i, f := range failovers {
-		if !f.Undone && f.Destination == pt.Loss.Authority {
-			inProduction = i
+// localOutage begins when one cluster stops accepting writes. It ends when the cluster accepts them again or deletes the topic, or when
+// production moves to another cluster.
+type localOutage struct {
+	downtime
+	cluster      id.Cluster
+	inProduction func(later *ledger.Ledger) bool // when it began
+}
+
+// measureClusters notes which clusters accept the writes of pt now.
+func (all *outages) measureClusters(l *ledger.Ledger, pt *ledger.Part, writable []bool) {
+	moved := pt.Loss.Authority != all.authority
+	all.authority = pt.Loss.Authority
+	all.on = append(all.on, make([]downtime, len(pt.In)-len(all.on))...)
+	for c := range id.Cluster(len(pt.In)) {
+		on := &all.on[c]
+		if on.began && !on.down && !writable[c] {
+			all.local = append(all.local, localOutage{downtime{began: true, down: true, since: l.Now}, c, pt.ProductionTest(l, c)})
 		}
+		on.began = on.began || writable[c]
+		on.set(!writable[c], l.Now)
 	}
-	for i, f := range failovers {
-		o := &all.promoted[i]
-		o.began = o.began || writable[f.Destination]
-		o.set(i == inProduction && o.began && !writable[f.Destination], now)
+	for i := range all.local {
+		o := &all.local[i]
+		if writable[o.cluster] || !pt.In[o.cluster].Registered || moved && all.authority != o.cluster {
+			o.set(false, l.Now)
+		}
 	}
 }
 
-// backdate applies that cluster c has been refusing the writes of pt since an earlier time than was known.
-func (all *outages) backdate(pt *ledger.Part, c id.Cluster, since id.Duration) {
+// backdate applies that cluster c has been refusing writes since an earlier time than was known.
+func (all *outages) backdate(c id.Cluster, since id.Duration) {
 	all.on[c].backdate(since)
 	lastToStop := slices.MaxFunc(all.on, func(a, b downtime) int { return cmp.Compare(a.since, b.since) })
 	all.everywhere.backdate(max(since, lastToStop.since))
-	for i, f := range pt.Loss.Failovers {
-		if f.Destination == c {
-			all.promoted[i].backdate(since)
+	for i := range all.local {
+		if all.local[i].cluster == c {
+			all.local[i].backdate(since)
 		}
 	}
 	if all.named.cluster == c {

@@ -104,15 +104,11 @@ func (s *Service) measure(l *ledger.Ledger, pt *ledger.Part) {
 	o := &all.everywhere
 	o.began = exists && (o.began || writable || promoted)
 	o.set(o.began && !writable, l.Now)
-	all.measurePromoted(pt, writableOn, l.Now)
+	all.measureClusters(l, pt, writableOn)
 	all.measureNamed(pt, writableOn, l.Now)
-	all.on = append(all.on, make([]downtime, len(pt.In)-len(all.on))...)
-	for c, writable := range writableOn {
-		all.on[c].set(!writable, l.Now)
-	}
 	for c := range id.Cluster(len(pt.In)) {
 		if since, stalled := s.stalledSince(PartitionOn{c, pt.ID}, l.Now); stalled {
-			all.backdate(pt, c, since)
+			all.backdate(c, since)
 		}
 	}
 }
@@ -125,8 +121,8 @@ func (s *Service) LongestOutage(pt *ledger.Part) (longest id.Duration, endsDown 
 	all := &s.outages[pt.Slot]
 	longest = max(all.everywhere.longestAt(s.log.clock.Time), all.named.longestAt(s.log.clock.Time))
 	endsDown = all.everywhere.down || all.named.down
-	for i, o := range all.promoted {
-		if !pt.Loss.Failovers[i].Undone {
+	for _, o := range all.local {
+		if o.inProduction(s.run.Ledger()) {
 			longest, endsDown = max(longest, o.longestAt(s.log.clock.Time)), endsDown || o.down
 		}
 	}

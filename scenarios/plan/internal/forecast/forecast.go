@@ -162,6 +162,7 @@ func fence(fenced [2]bool, events []Event) [2]bool {
 // Prediction is what happens to one partition, by cluster.
 type Prediction struct {
 	Lost, Discarded [2]Loss
+	Abandoned       [2]Loss // left on a promoted cluster by producers that return to the old source
 	Truncated       [2]Truncation
 	Fenced          [2]bool // at the end of some run, the other cluster has taken over from this one
 	Groups          []GroupPrediction
@@ -219,6 +220,7 @@ func (f *Forecast) Predict(p *Partition, r *Prediction) {
 				r.Lost[i].add(at, c.lost[i], reached)
 			}
 			r.Discarded[i].add(at, c.discarded[i], reached)
+			r.Abandoned[i].add(at, c.abandoned(i), reached)
 			if x, cut := c.truncated[i], &r.Truncated[i]; x.done {
 				cut.take(at, x.offset, x.offset)
 				cut.Restarts.take(at, count(x.restart), count(x.restart))
