@@ -300,7 +300,7 @@ func (t tracker) truncationFate(x *committed.Batch, cause event.TruncateCause) c
 	lastCopy := !demoted && t.cp.followed && x.Mirrored > t.cp.Began && from.born > 0 && !t.Histories.WasBelowLogStart(t.pt, x.Batch) &&
 		sourceFateIs(committed.Deleted)
 	sourceLost := !x.Produced && x.Mirrored > t.cp.Began && sourceFateIs(committed.Faulted)
-	repointed := loss.repointed.Has(t.c) && !t.cp.followed && (x.Produced || !t.pt.leftOnOldSource(t.c, x.Batch))
+	repointed := loss.repointed.Has(t.c) && !t.cp.followed && (x.Produced || !named(loss.leftByFailovers(), x.Batch))
 	active := loss.answersFor(t.c) || repointed && !trimmed && t.pt.book.Promises(x.Batch)
 	protected := !promoting && !x.Expired && !sourceLost && (active || lastCopy || local && !failedOver && !trimmed)
 	switch {

@@ -146,7 +146,7 @@ func (m *MirrorState) recoverySucceeded(op uint32) {
 // WasRecovered reports whether a RecoverMirrorTopics request has succeeded that was sent after the last change of the state.
 func (m *MirrorState) WasRecovered() bool { return m.recovered > m.moved }
 
-// IsStarting reports whether the partition is on its way to MIRRORING: it aligns its log, or has yet to act on a RecoverMirrorTopics request.
+// IsStarting reports whether the partition is on its way to MIRRORING: it aligns its log, or has yet to act on a recovery.
 func (m *MirrorState) IsStarting() bool {
 	aligns := func(x MirrorEntry) bool { return x.state == record.Preparing || x.state == record.EpochFencing }
 	return m.State == record.Failed && m.WasRecovered() || slices.ContainsFunc(m.Mirrors, aligns)

@@ -302,17 +302,6 @@ func (pt *Part) list(c id.Cluster, b *committed.Batch) {
 	}
 }
 
-// leftOnOldSource reports whether b is from a cluster other than c that has handed production to the active cluster without it.
-func (pt *Part) leftOnOldSource(c id.Cluster, b *record.Batch) bool {
-	for old := range id.Cluster(len(pt.In)) {
-		d := pt.Loss.Departure(old)
-		if old != c && d.covers(b) && d.To == pt.Loss.Authority && pt.In[old].History.Find(b) != nil {
-			return true
-		}
-	}
-	return false
-}
-
 // activeHolds reports whether a cluster other than c is the active one and has b.
 func (pt *Part) activeHolds(c id.Cluster, b *record.Batch) bool {
 	active := pt.Loss.Authority

@@ -20,19 +20,23 @@ func TestRecordsThatAreWipedBeforeTheFailoverAreNotLag(t *testing.T) {
 		"restarted later": {name, []string{"wait 1m\n", "fault heal east\nwait 3m\n"}, removed("3")},
 		"crashed first":   {name, []string{"orders-0 3\n", "orders-0 4\nfault crash east\nwait 1m\n"}, removed("4")},
 		"under a bound":   {name, []string{allowance, "expect lost east/orders<=5"}, removed("3")},
-		"one disk is left": {name, []string{lastWipe, "", "orders-0 3\n", "orders-0 3\nfault crash east\n", "expect excused durability\n", ""},
+		"one disk is left": {name, []string{lastWipe, "", "orders-0 3\n", "orders-0 3\nfault crash east\n",
+			"expect excused durability\n", ""},
 			rightResult{want: "Not mirrored before the failover: 3 records"}},
-		"accepted": {name, []string{"except lost", "except outside-the-fault-model", "durability", "durability,loss-accounted"}, rightResult{}},
+		"accepted": {name, []string{"except lost", "except outside-the-fault-model", "durability", "durability,loss-accounted"},
+			rightResult{}},
 	})
 }
 
 func TestAWipeAfterAPowerLossAndAFailoverChangesNoFate(t *testing.T) {
 	const name = "power-loss-then-wipe"
 	checkEachVariant(t, countInputs, map[string]runbookVariant{
-		"as written":           {name, nil, rightResult{want: "Not mirrored before the failover: 3 records"}},
-		"other numbers":        {name, []string{"orders-0 3", "orders-0 5", "wait 1d", "wait 20m"}, rightResult{want: "failover: 5 records"}},
+		"as written": {name, nil, rightResult{want: "Not mirrored before the failover: 3 records"}},
+		"other numbers": {name, []string{"orders-0 3", "orders-0 5", "wait 1d", "wait 20m"},
+			rightResult{want: "failover: 5 records"}},
 		"beyond the allowance": {name, []string{"orders-0 3", "orders-0 6"}, rightResult{exit: 1, want: "failover: 6 records"}},
-		"also wiped before": {name, []string{"wait 5m\n", "fault empty-disk east0\nfault empty-disk east1\nfault empty-disk east2\nwait 5m\n"},
+		"also wiped before": {name, []string{"wait 5m\n",
+			"fault empty-disk east0\nfault empty-disk east1\nfault empty-disk east2\nwait 5m\n"},
 			rightResult{exit: 1, want: "Removed by a fault outside the fault model: 3 records"}},
 	})
 }
@@ -64,6 +68,7 @@ func TestABoundAcceptsOnlyItsOwnCategory(t *testing.T) {
 	checkEachVariant(t, aftermathInputs, map[string]runbookVariant{
 		"its own":          {name, []string{allowance, "expect lost east/orders<=9"}, rightResult{}},
 		"another":          {name, strayWrites("expect lost east/orders<=9"), rightResult{exit: 1, want: "2 records of east/orders"}},
+		"only another":     {name, []string{allowance, "expect after east/orders<=9"}, rightResult{exit: 1, want: "3 records of east/orders"}},
 		"a bound for each": {name, strayWrites("expect lost east/orders<=9\nexpect after east/orders<=2"), rightResult{}},
 	})
 }

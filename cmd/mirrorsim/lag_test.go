@@ -148,7 +148,6 @@ func TestALossThatIsNotLag(t *testing.T) {
 			"wait 2h; CRASH; WEST; RPO", stale, "create-partitions"},
 		"a commit behind a cut": {"produce tx east/t-0 2; wait 1s; fault cut east>west; commit tx; wait 2h; CRASH; WEST; " +
 			"expect turned-round west/t<=4", stale, "fault cut"},
-		"a bound on another category": {"fault cut east>west; WRITE; wait 2h; CRASH; WEST; expect after east/t<=20", stale, "fault cut"},
 		"a commit behind a pause": {"produce tx east/t-0 2; until same-log east/t west/t; pause t in m; wait 2s; commit tx; wait 1s; " +
 			"CRASH; WEST; expect no-loss except turned-round east/t<=4", halted, "pause"},
 		"a count of another partition": {"pause t in m; wait 2s; WRITE; produce p east/t-1 2; CRASH; WEST; expect lost east/t-1=2; RPO",

@@ -16,6 +16,11 @@ type equivalentLogs SameLog
 type mirrorView interface {
 	// Mirrors reports whether tp is to be mirrored from the source cluster, directly or through other clusters.
 	Mirrors(tp TP, source string) bool
+}
+
+// startView is a mirrorView that also knows how far a mirror has got.
+type startView interface {
+	mirrorView
 	// IsStarting reports whether the mirror of tp is on its way to MIRRORING.
 	IsStarting(tp TP) bool
 }
@@ -50,7 +55,7 @@ func (e equivalentLogs) Check(v View) error {
 
 // checkStarted returns an error if tp is to be a copy of source, and its mirror is starting.
 func checkStarted(v View, tp, source TP) error {
-	if view, ok := v.(mirrorView); ok && view.Mirrors(tp, source.Cluster) && view.IsStarting(tp) {
+	if view, ok := v.(startView); ok && view.Mirrors(tp, source.Cluster) && view.IsStarting(tp) {
 		return fmt.Errorf("the logs are equal, but the mirror of %v is still starting", tp)
 	}
 	return nil
