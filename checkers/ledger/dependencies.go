@@ -25,7 +25,7 @@ func (hs *Histories) DamageTo(dependencies ...depend.Dependency) string {
 			d.Began = firstEventOf(hs.ledger, d.Reader)
 		}
 		pt := hs.ledger.Seek(d.Partition)
-		for i, until := range hs.reach(pt, d.Cluster, cmp.Or(d.Observed, ongoing)) {
+		for i, until := range pt.reach(hs.ledger.Clusters, d.Cluster, cmp.Or(d.Observed, ongoing)) {
 			if c := id.Cluster(i); until > 0 && d.HasCluster(c) {
 				if why := hs.damageOn(c, until, pt, d); why != "" {
 					return why

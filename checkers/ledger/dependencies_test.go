@@ -155,3 +155,11 @@ func TestCloneIsolatesUpstreamClusters(t *testing.T) {
 		t.Errorf("the damage is %q in the original and %q in the clone, want it only in the clone", l.Histories.DamageTo(log), clone.Histories.DamageTo(log))
 	}
 }
+
+func TestDamageToAPartitionThatNoEventHasNamed(t *testing.T) {
+	l := mirroredChain()
+	l.damageBatch(origin, mirroredPartition, &record.Batch{})
+	if why := l.Histories.DamageTo(depend.At(checked, otherPartition).Log(committed.Any)); why != "" {
+		t.Error(why)
+	}
+}

@@ -77,8 +77,8 @@ func (pt *Part) setFlows(c id.Cluster, sources, index uint64) {
 
 // reach returns, for each cluster, the last event at which damage there can have reached cluster c by the event until. It is 0 for a
 // cluster whose damage cannot. Damage travels along a chain only if the flows follow each other in time. pt may be nil.
-func (hs *Histories) reach(pt *Part, c id.Cluster, until uint64) []uint64 {
-	latest := make([]uint64, len(pt.In))
+func (pt *Part) reach(clusters int, c id.Cluster, until uint64) []uint64 {
+	latest := make([]uint64, clusters)
 	latest[c] = until
 	for changed := pt != nil; changed; {
 		changed = false
@@ -97,7 +97,7 @@ func (hs *Histories) appendFlows(dst []byte, l *Ledger, pt *Part) []byte {
 		if dst = Words(dst, pt.flowingInto(c)); !hs.damaged || len(pt.flows) == 0 {
 			continue
 		}
-		for source, until := range hs.reach(pt, c, ongoing) {
+		for source, until := range pt.reach(len(pt.In), c, ongoing) {
 			var reached int
 			for _, stored := range l.Parts {
 				if stored == pt || l.Topic(stored).Internal {
