@@ -8,8 +8,6 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
-	"mirrorsim/scenarios/catalogue"
-	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -20,7 +18,8 @@ const (
 
 // CheckRules tests custom rules where the rest of the protocol cannot repair their mistakes.
 //
-// It runs the built-in scenarios, without their expect lines, and the generated scenarios of 50 seeds with light faults. It does so
+// It runs the built-in scenarios, without their expect lines, and the generated scenarios of 50 seeds with light faults. It adds
+// failbacks with long logs, long truncations, many epochs, offsets up to 9e15 and leader epochs up to 2e9. It runs them all
 // first with the revision's safeguards and then without them, and logs the inputs that each rule got. A failure counts only if the run
 // passes with the revision's own rules. The default revision is first, under which two clusters can write in the same
 // leader epoch. The options [Protocol], [Seeds], [SeedRange], [Invariants], [Sometimes], [Inspect] and [WantViolation] apply.
@@ -77,10 +76,7 @@ type rulePass struct {
 // run stops the test at the first failure. It reports whether a run showed the wanted violation, and otherwise logs the coverage.
 func (p *rulePass) run(t TB) (found bool) {
 	t.Helper()
-	for _, file := range slices.Concat(catalogue.All(), findings.All()) {
-		s, err := file.Scenario()
-		must(t, err)
-		s.Expect, s.Wrong = nil, nil // they describe the built-in rules
+	for _, s := range ruleScenarios(t) {
 		if p.try(t, p.trial(s, p.design(t, s)), s.Finding != nil) {
 			return true
 		}
