@@ -290,7 +290,7 @@ func (a *audit) fate(w *book.Write, c id.Cluster) AccountEntry {
 		return a.fateInLog(w, c, entry)
 	case w.Copies == 0:
 		return a.entry(w, c, book.NeverStored, "")
-	case w.Promised && a.pt.Loss.reverses(w) && len(removals) == 0 && (entry == nil || log.aborts(entry)):
+	case w.Promised && a.pt.Loss.reverses(w) && len(removals) == 0 && (entry == nil || log.aborts(entry) || log.drops(entry)):
 		return a.entry(w, c, book.Reversed, "")
 	case a.servedDeletedValue(w, c):
 		return a.entry(w, c, book.TombstoneExpired, "")

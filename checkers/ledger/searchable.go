@@ -3,6 +3,7 @@ package ledger
 import (
 	"mirrorsim/checkers/internal/facts/book"
 	"mirrorsim/checkers/internal/facts/delivery"
+	"mirrorsim/model/record"
 )
 
 // presence says whether a log has a record.
@@ -104,6 +105,16 @@ func (s *searchable) addKeys(entry *Entry) {
 // aborts reports whether the log aborts the transaction of an entry. It also knows that of a batch which compaction has removed.
 func (s *searchable) aborts(entry *Entry) bool {
 	return AbortedIn(s.Log[s.Position(entry.Batch.Base):], entry.Batch)
+}
+
+// drops reports whether a reset marker follows the transactional batch of an entry before any marker of its producer does.
+func (s *searchable) drops(entry *Entry) bool {
+	for _, x := range s.Log[s.Position(entry.Batch.Last+1):] {
+		if m := x.Batch; m.Control == record.MirrorPidReset || !m.IsData() && m.ProducerID == entry.Batch.ProducerID {
+			return m.Control == record.MirrorPidReset
+		}
+	}
+	return false
 }
 
 // outcomeOf returns what the log shows of the transaction of w.
