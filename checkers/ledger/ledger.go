@@ -33,6 +33,9 @@ type Topology struct {
 	LowersOffsets bool  // offset-reclamp=all: a mirror that truncates has every group offset lowered before it appends
 	PromptRetries int16 // up to this many failures in a row, FAILED is retried within about a minute; 0 if unknown
 
+	// ClusterNumbers has, under stop-bump=own-era, the number that selects each cluster's ranges of leader epochs. Otherwise it is nil.
+	ClusterNumbers []int
+
 	ReportsCauses bool        // leaders report FailureCauseSeen
 	FetchTimeout  id.Duration // the shortest timeout of a leader's request to the source; 0 if unknown
 	// RequestTimeout is the least time for which brokers and clients wait for a broker that is only slow. 0 means FetchTimeout.

@@ -27,6 +27,7 @@
 //   - fetch_timeout_us: it waits at least this long for a response from the source.
 //   - request_timeout_us: its brokers and clients wait at least this long for a broker that is only slow.
 //   - metadata_refresh_us: it syncs metadata at this interval.
+//   - cluster_numbers: a promoted cluster writes only in the leader epochs of its number (stop-bump=own-era). There is one per cluster.
 //
 // # Batches
 //

@@ -82,6 +82,7 @@ type Design struct {
 	ReportsCauses           bool  `json:"reports_causes,omitzero"`
 	FetchTimeoutUs          int64 `json:"fetch_timeout_us,omitzero"`
 	RequestTimeoutUs        int64 `json:"request_timeout_us,omitzero"`
+	ClusterNumbers          []int `json:"cluster_numbers,omitempty"`
 }
 
 // headerOf is the header of a run whose nodes have these roles. Its topics are in the order of their ids.
@@ -107,7 +108,7 @@ func headerOf(t *ledger.Topology, roles []Role, about string) *fileHeader {
 		DropsEarlyPauses: t.DropsEarlyPauses, StopsDeleted: t.StopsDeleted, RefusesFailed: t.RefusesFailed, ChecksReverse: t.ChecksReverse,
 		MetadataRefreshUs: int64(t.MetadataRefresh), LowersOffsets: t.LowersOffsets, PromptRetries: t.PromptRetries,
 		MetadataRetryUs: int64(t.MetadataRetry), ReportsCauses: t.ReportsCauses, FetchTimeoutUs: int64(t.FetchTimeout),
-		RequestTimeoutUs: int64(t.RequestTimeout)}
+		RequestTimeoutUs: int64(t.RequestTimeout), ClusterNumbers: t.ClusterNumbers}
 	return h
 }
 
@@ -231,6 +232,6 @@ func (h *fileHeader) topology() (*ledger.Topology, *names, *format.SyntaxError) 
 	t.MetadataRetry = id.Duration(d.MetadataRetryUs)
 	t.Options, t.MayLackEvents = h.Options, true
 	t.ReportsCauses, t.FetchTimeout = d.ReportsCauses, id.Duration(d.FetchTimeoutUs)
-	t.RequestTimeout = id.Duration(d.RequestTimeoutUs)
+	t.RequestTimeout, t.ClusterNumbers = id.Duration(d.RequestTimeoutUs), d.ClusterNumbers
 	return t, b.names, nil
 }

@@ -12,7 +12,7 @@ import (
 func TestHeaderHasTheWholeTopology(t *testing.T) {
 	want := ledger.Topology{Cluster: []id.Cluster{0, 0}, Names: &id.Names{Nodes: []string{"b0", "b-c0"}, Clusters: []string{"B"},
 		Topics: map[id.Topic]string{}, Mirrors: []string{"", "m"}}, Sync: []ledger.SyncLists{{Mirror: 1}}, Controllers: []id.Node{1}}
-	want.Options = allOptions(t)
+	want.Options, want.ClusterNumbers = allOptions(t), []int{9}
 	v := reflect.ValueOf(&want).Elem()
 	for i := range v.NumField() {
 		switch f := v.Field(i); f.Kind() {

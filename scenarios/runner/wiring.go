@@ -358,6 +358,7 @@ func (w *wiring) topology() ledger.Topology {
 		Sync:                    w.syncLists(),
 		LowersOffsets:           lowers,
 		PromptRetries:           w.promptRetries(),
+		ClusterNumbers:          w.clusterNumbers(),
 		ReportsCauses:           w.config.Leader != nil,
 		FetchTimeout:            w.shortestTimeout(),
 		RequestTimeout:          w.requestTimeout(),
@@ -365,6 +366,17 @@ func (w *wiring) topology() ledger.Topology {
 		HandsOverStopped:        w.config.OnRepeat() == protocol.RepeatInvalidState,
 		Options:                 chosenOptions(&w.config),
 	}
+}
+
+// clusterNumbers returns the number of each cluster, or nil unless a stop bumps the leader epoch into its cluster's range.
+func (w *wiring) clusterNumbers() (numbers []int) {
+	if _, hasRanges := w.config.OwnsEpoch(0, 0); !hasRanges || w.config.Rules != nil && w.config.Rules.BumpEpoch != nil {
+		return nil
+	}
+	for i, c := range w.Scenario.Clusters {
+		numbers = append(numbers, cmp.Or(c.Number, i+1))
+	}
+	return numbers
 }
 
 // shortestTimeout returns the least virtual time in which a request to the source can time out. With a timer quantum, a schedule may

@@ -10,6 +10,7 @@ func Checkers() []checks.Checker {
 		epochOrderChecker{},
 		&leaderEpoch{},
 		eraBoundaryChecker{},
+		epochRangeChecker{},
 		logMatchingChecker{},
 		convergenceChecker{},
 		&followerKeepsShared{},
