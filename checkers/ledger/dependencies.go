@@ -21,10 +21,13 @@ func (hs *Histories) DamageTo(dependencies ...depend.Dependency) string {
 		if d.Kind != depend.OnLog && hs.internalDamage == "" {
 			continue
 		}
+		pt := hs.ledger.Seek(d.Partition)
 		if d.SinceReader {
 			d.Began = firstEventOf(hs.ledger, d.Reader)
 		}
-		pt := hs.ledger.Seek(d.Partition)
+		if d.Kind == depend.OnMirrorState && d.Batches != nil {
+			d.Began = max(d.Began, pt.firstCommit(d.Batches))
+		}
 		for i, until := range pt.reach(hs.ledger.Clusters, d.Cluster, cmp.Or(d.Observed, ongoing)) {
 			if c := id.Cluster(i); until > 0 && d.HasCluster(c) {
 				if why := hs.damageOn(c, until, pt, d); why != "" {
@@ -71,6 +74,19 @@ func firstEventOf(l *Ledger, consumer id.Node) uint64 {
 	return 0
 }
 
+// firstCommit returns the earliest event that committed a selected batch on any cluster, or 0. pt may be nil.
+func (pt *Part) firstCommit(selected committed.Evidence) (first uint64) {
+	if pt == nil {
+		return 0
+	}
+	for _, cp := range pt.In {
+		if index := committed.FirstCommit(&cp.History, selected); index > 0 && (first == 0 || index < first) {
+			first = index
+		}
+	}
+	return first
+}
+
 // storedAgain reports whether every key of d in the lost batch was committed again between the event damaged and d.Began.
 func storedAgain(d depend.Selector, lost *record.Batch, stored *committed.History, damaged uint64) bool {
 	replaced := func(hasKey func(*record.Batch) bool) bool {
@@ -79,10 +95,7 @@ func storedAgain(d depend.Selector, lost *record.Batch, stored *committed.Histor
 		})
 	}
 	for _, s := range lost.States {
-		sameKey := func(x record.MirrorState) bool {
-			return x.Kind == s.Kind && x.Mirror == s.Mirror && x.Partition == s.Partition
-		}
-		if d.HasState(s) && !replaced(func(b *record.Batch) bool { return slices.ContainsFunc(b.States, sameKey) }) {
+		if d.HasState(s) && !replaced(func(b *record.Batch) bool { return replacesState(b, s, stored) }) {
 			return false
 		}
 	}
@@ -95,6 +108,27 @@ func storedAgain(d depend.Selector, lost *record.Batch, stored *committed.Histor
 		}
 	}
 	return len(lost.States)+len(lost.Groups) > 0
+}
+
+// replacesState reports whether b takes the place of a lost record of __mirror_state. A tombstone does not if it deletes the entry of an
+// earlier mirror or topic of that name, which the loss has uncovered.
+func replacesState(b *record.Batch, lost record.MirrorState, stored *committed.History) bool {
+	sameKey := func(x record.MirrorState) bool {
+		return x.Kind == lost.Kind && x.Mirror == lost.Mirror && x.Partition == lost.Partition
+	}
+	i := slices.IndexFunc(b.States, sameKey)
+	if i < 0 {
+		return false
+	}
+	if !b.States[i].Tombstone || lost.Tombstone {
+		return true
+	}
+	for _, earlier := range slices.Backward(stored.Below(b.Base)) {
+		if k := slices.IndexFunc(earlier.States, sameKey); k >= 0 && earlier.Held {
+			return earlier.States[k].Life >= lost.Life
+		}
+	}
+	return true
 }
 
 // decidesGroupRecord reports whether b is a marker of a producer that has written a group record of d in a transaction.

@@ -167,6 +167,9 @@ func (v Judge) lag(t Task) progress {
 	if log := l.Logs.OfLeader(t.Pt, t.Cluster); log != nil && lag == log.End-log.HighWatermark { // it has copied everything
 		return p.waitingFor(v.loweredMinimumWait(t.place()))
 	}
+	if source != ledger.NoCluster {
+		p.excuse = v.damageToMirroring(t, source)
+	}
 	return p
 }
 
@@ -317,10 +320,32 @@ func (v Judge) damageToLastStable(t Task) string {
 // cannot cross that gap until a batch follows it, so it stays out of the ISR, and every task may wait for a commit in vain.
 func (v Judge) damageToReplication(t Task) string {
 	log := v.ledger.Logs.OfLeader(t.Pt, t.Cluster)
-	if log == nil || len(log.Log) == 0 || log.Log[len(log.Log)-1].Now != nil {
+	if log == nil || len(log.Log) == 0 {
 		return ""
 	}
-	return v.ledger.Histories.DamageTo(depend.At(t.Cluster, t.Pt.ID).Log(committed.Offsets(log.End, log.End)))
+	return v.damageAfterGap(t.Pt, t.Cluster, log.Log[len(log.Log)-1].Batch.Base)
+}
+
+// damageToMirroring is like damageToReplication for a mirror that has copied everything below such a gap in its source's log.
+func (v Judge) damageToMirroring(t Task, source id.Cluster) string {
+	log := v.ledger.Logs.OfLeader(t.Pt, t.Cluster)
+	if log == nil {
+		return ""
+	}
+	return v.damageAfterGap(t.Pt, source, log.HighWatermark)
+}
+
+// damageAfterGap describes the damage at the end of the leader's log on cluster c, if that log is one compaction gap from an offset on.
+func (v Judge) damageAfterGap(pt *ledger.Part, c id.Cluster, from int64) string {
+	log := v.ledger.Logs.OfLeader(pt, c)
+	if log == nil {
+		return ""
+	}
+	rest := log.Log[log.Position(from):]
+	if len(rest) == 0 || slices.ContainsFunc(rest, func(x ledger.Entry) bool { return x.Now != nil }) {
+		return ""
+	}
+	return v.ledger.Histories.DamageTo(depend.At(c, pt.ID).Log(committed.Offsets(log.End, log.End)))
 }
 
 // damageToProcessor describes the damage that can block the transactions of t's consumer, if it is a processor.
@@ -334,7 +359,7 @@ func (v Judge) damageToProcessor(t Task) string {
 	dependencies := []depend.Dependency{here.TransactionalID(t.client)}
 	parts, _ := l.Records.PartsOfProcessor(app, t.Cluster, t.Pt.ID)
 	for _, pt := range parts {
-		dependencies = append(dependencies, depend.At(t.Cluster, pt.ID).Processing(t.client)...)
+		dependencies = append(dependencies, depend.At(t.Cluster, pt.ID).Processing(t.client, committed.Transactions)...)
 	}
 	return l.Histories.DamageTo(dependencies...)
 }

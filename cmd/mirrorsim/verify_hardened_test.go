@@ -26,9 +26,9 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 		{"stop-after-the-state-was-erased", 1, []string{"NEW consumer-progress"}, "fault empty-disk b0", "fault crash b0"},
 		{"session-shorter-than-a-slow-join", 1, []string{"NEW consumer-progress"}, "setting group-session=15s\n", ""},
 		{"late-isr-change-after-a-new-disk", 1, []string{"NEW kip-step", "VIOLATED durability"}, "fault empty-disk b1", "fault crash b1"},
-		{"state-read-after-a-power-loss", 1, []string{"NEW legal-state"}, "at 175318ms fault crash a1\n", ""},
 		{"commit-marker-expired-on-the-source", 1, []string{"NEW loss-accounted"}, "delete.retention.ms=2\n", "delete.retention.ms=86400000\n"},
 		{"deposed-leader-misses-a-deleted-marker", 1, []string{"NEW consumer-progress"}, "at 104380ms delete-records A/t-0\n", ""},
+		{"partitions-copy-configs-from-two-brokers", 1, []string{"NEW metadata-sync"}, "at 70s fault stale a0 for 5s\n", ""},
 		{"late-bump-during-a-stop", 1,
 			[]string{"NEW epoch-order", "its leader epoch cache has no entry for that offset"},
 			"choose net-hold 1032 #18=20", ""},
@@ -50,7 +50,7 @@ func TestRareSwarmRunsThatMustNotBeReported(t *testing.T) {
 	wantOutput(t, "run testdata/hardened/last-replica-without-elr.scn", 0, "Excused electable-complete (outside the fault model)")
 	for _, name := range []string{
 		"unclean-election-after-a-deletion", "lme-of-a-shorter-log", "transaction-record-comes-back", "deposed-leader-mirrors-on",
-		"write-expires-in-flight", "newer-value-lost-after-a-failover",
+		"write-expires-in-flight", "newer-value-lost-after-a-failover", "state-read-after-a-power-loss",
 	} {
 		wantOutput(t, "run testdata/hardened/"+name+".scn", 0, "holds: ")
 	}

@@ -95,7 +95,7 @@ func (x *groupOffset) stored(f *offsetStored, r *checks.Reporter) {
 	case l.Topology.LowersOffsets && x.leaderEpoch == f.LeaderEpoch && log.End < f.Offset && f.Offset <= x.lastClamp().highWatermark:
 		x.commits = append(x.commits, groupCommit{f.Group, f.Offset, f.Index, log.End})
 	default:
-		class := offsetCheck(r, f.at, f.Group)
+		class := offsetCheck(r, f.at, f.Group, f.Offset)
 		class.Exercised(property.GroupOffset)
 		if s, problem := x.misplaced(f, log); s != symptom.None {
 			class.Violated(property.GroupOffset, f.violation(commitSubject(f, s), 0, describeCommit(f), problem))
@@ -103,12 +103,9 @@ func (x *groupOffset) stored(f *offsetStored, r *checks.Reporter) {
 	}
 }
 
-// offsetCheck starts a check that compares a group's committed offset with the log. A batch that was lost before the group existed
-// has moved none of its offsets.
-func offsetCheck(r *checks.Reporter, a at, group id.Node) checks.Class {
-	at := a.place()
-	return checks.Stored(r, a.Ledger, depend.SinceFirstRead(at.Log(committed.Any), group), depend.SinceFirstRead(at.MirrorStates(), group),
-		at.Offset(group))
+// offsetCheck starts a check that compares a group's committed offset with the log.
+func offsetCheck(r *checks.Reporter, a at, group id.Node, offset int64) checks.Class {
+	return checks.Stored(r, a.Ledger, a.place().Position(group, offset)...)
 }
 
 // skipCheck starts a check that a group has not moved past a batch. Only damage between that batch and its position can have moved it
@@ -119,8 +116,7 @@ func skipCheck(r *checks.Reporter, f *resumed, first *record.Batch, position int
 	if first.Transactional { // its marker decides whether the group gets it
 		passed = committed.Either(passed, committed.ProducerState(first.ProducerID))
 	}
-	return checks.Stored(r, f.Ledger, depend.SinceFirstRead(at.Log(passed), f.Group), depend.SinceFirstRead(at.MirrorStates(), f.Group),
-		depend.Since(at.Offset(f.Group), f.Index))
+	return checks.Stored(r, f.Ledger, append(at.Reading(f.Group, passed), depend.Since(at.Offset(f.Group), f.Index))...)
 }
 
 func commitSubject(f *offsetStored, s symptom.Symptom) about.Subject {
@@ -208,14 +204,14 @@ func (x *groupOffset) reportOvertaken(f *Head, last int64, r *checks.Reporter) {
 		subject := f.subject(symptom.WrongCommit).Client(c.group).At(c.offset)
 		claim := fmt.Sprintf("the mirror committed offset %d for group %s in %s after the log was truncated to offset %d",
 			c.offset, f.Ledger.Name(c.group), f, c.lowerTo)
-		offsetCheck(r, f.at, c.group).Violated(property.GroupOffset, f.violation(subject, c.index, claim, "it did not lower it"))
+		offsetCheck(r, f.at, c.group, c.offset).Violated(property.GroupOffset, f.violation(subject, c.index, claim, "it did not lower it"))
 		return true
 	})
 }
 
 func checkResumed(f *resumed, r *checks.Reporter) {
 	resumed := f.Ledger.Was.Resumed
-	if offsetCheck(r, f.at, f.Group).Exercised(property.GroupOffset); resumed.Skipped == 0 {
+	if offsetCheck(r, f.at, f.Group, resumed.At).Exercised(property.GroupOffset); resumed.Skipped == 0 {
 		return
 	}
 	class := skipCheck(r, f, resumed.First, resumed.At)

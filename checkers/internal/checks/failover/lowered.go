@@ -71,7 +71,7 @@ func (x *loweredOffsets) check(f *batchAppended, h *committed.History, r *checks
 				subject := f.subject(symptom.WrongCommit).On(f.Node).Client(g.Group.Client).Batch(f.Batch)
 				claim := subject.Replica() + " mirrored " + spell.Batch(f.Batch) + " after a truncation"
 				contradiction := fmt.Sprintf("group %s still has offset %d from before it", f.Ledger.Name(g.Group.Client), g.Offset)
-				offsetCheck(r, f.at, g.Group.Client).Violated(property.GroupOffset, f.violation(subject, x.index, claim, contradiction))
+				offsetCheck(r, f.at, g.Group.Client, g.Offset).Violated(property.GroupOffset, f.violation(subject, x.index, claim, contradiction))
 			}
 		}
 	}

@@ -23,7 +23,8 @@
 //     the reading that is checked.
 //   - A custom rule or a leader under test replaces it. The controller's steps and the source's responses are still checked.
 //   - The history does not show what the node knew. For example, a request may have reached a deposed controller, and a
-//     compacted log does not show which transactions its leader takes for open.
+//     compacted log does not show which transactions its leader takes for open. A step that reads an entry of __mirror_state is
+//     skipped from the loss of one of that entry's values until the value has been stored again.
 //   - A recorded history has no options in its header, or lacks a kind of event that the step needs.
 //
 // Pause 5 is also skipped until 120 s have passed since the pause, the end of the last fault, and the last change of a leader, ISR, broker

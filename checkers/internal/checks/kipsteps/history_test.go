@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -31,6 +32,11 @@ func record(t *testing.T, name, revision string, change ...func(*protocol.Config
 	if err != nil {
 		t.Fatal(err)
 	}
+	return recordScenario(t, s, revision, change...)
+}
+
+func recordScenario(t *testing.T, s *format.Scenario, revision string, change ...func(*protocol.Config)) history {
+	t.Helper()
 	d, err := runner.Choose(s, revision, nil)
 	if err != nil {
 		t.Fatal(err)

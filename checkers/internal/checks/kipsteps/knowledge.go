@@ -210,8 +210,9 @@ func (j *judge) storeIsKnown(c id.Cluster) bool {
 	}
 }
 
-func (j *judge) storeIsDamaged(c id.Cluster, p id.Partition) bool {
-	damage := j.l.Histories.DamageTo(depend.At(c, p).MirrorStates())
+// entryIsDamaged reports whether a fault has destroyed a value of the partition's entry under mirror m that has not been stored again.
+func (j *judge) entryIsDamaged(c id.Cluster, p id.Partition, m id.Mirror) bool {
+	damage := j.l.Histories.DamageTo(depend.Since(depend.At(c, p).MirrorEntry(m), j.e.Index))
 	if damage != "" {
 		checks.Suspend(j.r, property.KIPStep, damage)
 	}
@@ -237,13 +238,15 @@ func (j *judge) doubtLookups(pt *ledger.Part) {
 
 // recordedLMEs returns the LMEs of the event's partition on a cluster, under the mirrors that count.
 func (j *judge) recordedLMEs(c id.Cluster, counts func(id.Mirror) bool) (recorded []lme, known bool) {
-	known = !j.storeIsDamaged(c, j.e.Partition)
 	for _, x := range j.partitionOn(c).entries {
-		if known = known && !x.lme.pending; counts(x.mirror) && x.lmeRun >= 0 {
+		if x.lme.pending || counts(x.mirror) && j.entryIsDamaged(c, j.e.Partition, x.mirror) {
+			return nil, false
+		}
+		if counts(x.mirror) && x.lmeRun >= 0 {
 			recorded = append(recorded, x.lme.value)
 		}
 	}
-	return recorded, known
+	return recorded, true
 }
 
 func (p *partitionFacts) entry(m id.Mirror) *entry {
@@ -308,7 +311,7 @@ func (j *judge) requestCalled(call typed.AdminCalled) {
 	}
 	for index := range j.metadata().Partitions[j.cluster].N {
 		states := anyState
-		if pt := j.l.Seek(id.Partition{Topic: call.Topic, Index: index}); readable && pt != nil && !j.storeIsDamaged(j.cluster, pt.ID) {
+		if pt := j.l.Seek(id.Partition{Topic: call.Topic, Index: index}); readable && pt != nil && !j.entryIsDamaged(j.cluster, pt.ID, call.Mirror) {
 			if stored := j.partitions.At(j.l, pt, j.cluster).entry(call.Mirror).state; !stored.pending {
 				states = setOf(stored.value) | unread
 			}

@@ -2,10 +2,12 @@ package outside
 
 import (
 	"slices"
+	"sort"
 
 	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/model/event"
+	"mirrorsim/model/record"
 )
 
 // Observed returns the index of the later of the two events that contradict each other. No damage after it can have caused the anomaly.
@@ -44,20 +46,32 @@ func (r *read) transactionAt(offset int64) depend.Dependency {
 	return r.stored().Producers()
 }
 
-// stopsSince is the mirror state of r's partition since the producer of the batch at offset first wrote to it in that producer epoch. Its
-// open transaction began no earlier. A stop has to abort that transaction, and may skip it if its state is lost. If the log no longer
-// shows the batch, the transaction can have begun at any time.
+// stopsSince is the mirror state of r's partition since a stop first had to abort the open transaction at offset. The stop may skip that
+// if its state is lost. A state that was lost and stored again before then, as while the partition was mirroring, does not count.
 func (h *history) stopsSince(r *read, offset int64) depend.Dependency {
-	began := uint64(0)
-	if b := r.batchAt(offset); b != nil && offset >= r.firstKnown() {
-		sentIt := func(s *send) bool {
-			return s.partition == r.partition && s.batch.ProducerID == b.ProducerID && s.batch.ProducerEpoch == b.ProducerEpoch
-		}
-		if first := slices.IndexFunc(h.sends, sentIt); first >= 0 {
-			began = h.events[h.sends[first].called].Index
+	sent := h.firstSendAt(r, offset)
+	stopWantedBy := func(to int) bool {
+		return slices.ContainsFunc(h.Mirrors, func(m Mirror) bool {
+			return h.may(desiredKey(&m, r.partition.Topic), sent, to, is(record.WantStopped))
+		})
+	}
+	began := sent + sort.Search(h.end()-sent, func(i int) bool { return stopWantedBy(sent + i) })
+	return depend.Since(r.stored().MirrorStates(), h.events[began].Index)
+}
+
+// firstSendAt returns the position of the first send that can have written the batch at offset, or 0 if there is none. If the log no
+// longer shows the batch's records, any transactional send to the partition can have.
+func (h *history) firstSendAt(r *read, offset int64) int {
+	candidates := h.sends
+	if b := r.batchAt(offset); b != nil && offset >= r.firstKnown() && len(b.Records) > 0 {
+		candidates = h.sendsOf[b.Records[0]]
+	}
+	for _, s := range candidates {
+		if s.partition == r.partition && s.batch.Transactional {
+			return s.called
 		}
 	}
-	return depend.Since(r.stored().MirrorStates(), began)
+	return 0
 }
 
 // producerStateAt selects the batches that make up the transaction of transactionAt.

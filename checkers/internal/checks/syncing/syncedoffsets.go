@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/checks"
-	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
@@ -108,9 +107,7 @@ func (x *syncedOffset) synced(l *ledger.Ledger, offset int64, e *event.Event, r 
 	if original == nil || log == nil {
 		return
 	}
-	at := depend.At(x.cluster, pt.ID)
-	class := checks.Stored(r, l, at.Offset(x.group), depend.SinceFirstRead(at.Log(committed.Any), x.group),
-		depend.SinceFirstRead(at.MirrorStates(), x.group))
+	class := checks.Stored(r, l, depend.At(x.cluster, pt.ID).Position(x.group, offset)...)
 	class.Exercised(property.MetadataSync)
 	oldest, replacedBy := int64(math.MaxInt64), uint64(0)
 	var next *ledger.PastCommit

@@ -56,8 +56,8 @@ func Since(d Dependency, began uint64) Dependency {
 	return d
 }
 
-// SinceFirstRead is like Since, from the first event at which a consumer or its group had anything to do with any partition.
-func SinceFirstRead(d Dependency, consumer id.Node) Dependency {
+// sinceFirstRead is like Since, from the first event at which a consumer or its group had anything to do with any partition.
+func sinceFirstRead(d Dependency, consumer id.Node) Dependency {
 	d.selector.Reader, d.selector.SinceReader = consumer, true
 	return d
 }
@@ -78,9 +78,9 @@ type Selector struct {
 
 	Began       uint64  // see Since
 	SinceReader bool    // Began is the first event of Reader
-	Reader      id.Node // see SinceFirstRead
+	Reader      id.Node // see sinceFirstRead
 
-	Batches    committed.Evidence // of OnLog and OnWriters
+	Batches    committed.Evidence // of OnLog and OnWriters; of OnMirrorState, if set, Began is no earlier than their first commit
 	Mirror     id.Mirror          // of OnMirrorState; 0 for every mirror
 	Client     id.Node            // the transactional id or the group
 	ProducerID int64              // of OnProducer; record.NoProducer for every producer
@@ -130,9 +130,22 @@ func (p Place) Membership(group id.Node) Dependency {
 	return Dependency{Selector{Place: p, Kind: OnMembership, Client: group}}
 }
 
-// Processing is what a processor needs of one of its inputs or outputs: the log and the mirror state since it first ran, and its offset.
-func (p Place) Processing(processor id.Node) []Dependency {
-	return []Dependency{SinceFirstRead(p.Log(committed.Any), processor), SinceFirstRead(p.MirrorStates(), processor), p.Offset(processor)}
+// Reading is what a group or a processor needs of a partition to get the selected batches right: those batches since it first ran, and
+// the mirror state since it first ran and the first of them was committed.
+func (p Place) Reading(consumer id.Node, batches committed.Evidence) []Dependency {
+	states := p.MirrorStates()
+	states.selector.Batches = batches
+	return []Dependency{sinceFirstRead(p.Log(batches), consumer), sinceFirstRead(states, consumer)}
+}
+
+// Position is what a group's committed offset rests on: the batches on either side of it, and the stored offset.
+func (p Place) Position(group id.Node, offset int64) []Dependency {
+	return append(p.Reading(group, committed.Offsets(offset-1, offset)), p.Offset(group))
+}
+
+// Processing is what a processor needs of one of its inputs or outputs: the selected batches, and its offset.
+func (p Place) Processing(processor id.Node, batches committed.Evidence) []Dependency {
+	return append(p.Reading(processor, batches), p.Offset(processor))
 }
 
 // HasCluster reports whether d includes data on cluster c, provided that the data can reach the cluster of d.

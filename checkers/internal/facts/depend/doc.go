@@ -9,8 +9,9 @@
 // Damage counts only if it came before the observation. That is the present event, unless a check that is evaluated later names an earlier
 // one with [Place.AsOf] and [AsOf].
 //
-// A check of an operation names the event at which it began, with [Since] or [SinceFirstRead]. Earlier damage to a log is then part of its
-// input. So is the loss of a mirror state or a group's offset that had been stored again by then.
+// A check of an operation names the event at which it began, with [Since]. Earlier damage to a log is then part of its
+// input. So is the loss of a mirror state or a group's offset that had been stored again by then. A check of a group or a processor names
+// the batches that it is about, with [Place.Reading].
 //
 // Most dependencies include the upstream clusters. Damage there counts only if this cluster mirrored the partition from there between the
 // damage and the observation. In a chain, each mirror must have run at or after the time at which the damage could reach its source. A
