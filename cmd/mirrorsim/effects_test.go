@@ -50,6 +50,12 @@ func TestVariantsOfStepsWithAnotherEffect(t *testing.T) {
 			[]string{"wait 10m", "produce pw west/payments-0 2\nwait 3m"}, rightResult{exit: 1, want: "6 records of east/payments"}},
 		"the namesake is empty, and the mirror has no pattern": {"production-line-names-a-namesake",
 			[]string{" include=.*", "", "payments-0 6", "payments-0 9"}, rightResult{exit: 1, want: "9 records of east/payments"}},
+		"the loss to a namesake is no lag": {"production-line-names-a-namesake",
+			[]string{"expect no-loss", "expect no-loss except lost east/payments<=6"}, rightResult{exit: 1, want: "that no mirror was copying"}},
+		"nor is it when the topic moves with another one": {"production-line-names-a-namesake",
+			[]string{"client pe", "topic other on east partitions=1 replicas=3\nclient pe", "production payments on west",
+				"stop other in dr\nuntil writable west/other", "expect no-loss", "expect no-loss except lost east/payments<=6"},
+			rightResult{exit: 1, want: "that no mirror was copying"}},
 		"each topic serves its own clients": {"production-line-names-a-namesake",
 			[]string{" include=.*", "", "wait 10m", "produce pw west/payments-0 2"}, rightResult{exit: passes}},
 		"a mirror with a pattern is created later": {"include-added-later",
@@ -61,7 +67,7 @@ func TestVariantsOfStepsWithAnotherEffect(t *testing.T) {
 			[]string{"key=2 tombstone", "key=3 tombstone", "wait 30h", "wait 3d\nproduce q b/t-0 1 key=9"}, rightResult{exit: 4, want: "key=3. got"}},
 		"the next write comes at once": {"last-tombstone-never-expires",
 			[]string{tombstone, tombstone + "produce q b/t-0 1 key=9\n"}, rightResult{exit: 1, want: "tombstone expired"}},
-		"the failback is in time": {"last-tombstone-never-expires", []string{"wait 30h", "wait 20h"}, rightResult{exit: passes}},
+		"the failback is in time":      {"last-tombstone-never-expires", []string{"wait 30h", "wait 20h"}, rightResult{exit: passes}},
 		"the old source lacks the key": {"last-tombstone-never-expires", []string{"key=2 tombstone", "key=8 tombstone"}, rightResult{exit: passes}},
 	})
 }

@@ -21,7 +21,7 @@ var conditions = map[warnings.Kind]string{
 	warnings.EndsUnwritable:         "only if production is meant to end without taking writes",
 	warnings.PartitionFailed:        "only if the standby is meant to stay failed",
 	warnings.PartitionPaused:        "only if the standby is meant to stay paused",
-	warnings.ProductionMoved: "only if production is meant to end where the table shows it",
+	warnings.ProductionMoved:        "only if production is meant to end where the table shows it",
 	warnings.DefaultReset:           "only if that is your consumer's auto.offset.reset",
 	warnings.ConfigMissed:           "only if the promoted topic is meant to have that value",
 	warnings.MemberRejoined:         "only if the group is meant to stay active on the old source",

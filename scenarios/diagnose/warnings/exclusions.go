@@ -1,7 +1,7 @@
 package warnings
 
 import (
-	"mirrorsim/model/id"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 )
 
@@ -38,21 +38,12 @@ func (v *vainExclusions) stepBegun(step *format.Step) {
 		onlyOnSource := t.Partitions[source].N > 0 && t.Partitions[c].N == 0
 		switch {
 		case !selected || !onlyOnSource || !format.MatchesAny(config.Patterns, name):
-		case v.hasTopicNamed(c, name):
+		case timeline.HasNamesake(l, topicOn{Cluster: c, Topic: t.ID}):
 			v.found = append(v.found, vainExclusion{step, name, config.Mirror.Cluster + " has its own topic of that name"})
 		case len(syncs) > 0 && syncs[len(syncs)-1] > t.Partitions[source].Since:
 			v.found = append(v.found, vainExclusion{step, name, ""})
 		}
 	}
-}
-
-func (v *vainExclusions) hasTopicNamed(c id.Cluster, name string) bool {
-	for _, t := range v.run.Ledger().Metadata.Topics {
-		if t.Partitions[c].N > 0 && v.run.Layout().TopicName(t.ID) == name {
-			return true
-		}
-	}
-	return false
 }
 
 func (v *vainExclusions) check() {

@@ -190,12 +190,12 @@ func (g *Group) AppendState(dst []byte) []byte {
 	}
 	addKey := func(k book.Key) { add(k.Offset, int64(k.Key), int64(k.Value)) }
 	add(int64(id.Bit(g.began)), int64(id.Bit(g.consumed)), g.latest, g.setTo, g.resetTo, g.raisedTo)
-	add(int64(len(g.received.list)), int64(len(g.earlier)), int64(len(g.waived)), int64(len(g.withheld)))
+	add(int64(len(g.received.list)), int64(len(g.earlier)), int64(len(g.waived)), int64(len(g.expired)), int64(len(g.withheld)))
 	add(int64(len(g.skips)), int64(len(g.members)))
 	for _, r := range g.received.list {
 		add(r.Offset, max(r.from, r.Offset), int64(len(r.batch.Records)), int64(r.batch.Records[0].Key), int64(r.batch.Records[0].Value))
 	}
-	for _, k := range slices.Concat(g.earlier, g.waived, g.withheld) {
+	for _, k := range slices.Concat(g.earlier, g.waived, g.expired, g.withheld) {
 		addKey(k)
 	}
 	for _, s := range g.skips {

@@ -167,15 +167,20 @@ func (t *Lag) observeIntent(l *ledger.Ledger, c id.Cluster, x typed.IntentChange
 		case x.Desired == record.WantStopped && !topic.Internal && topic.Desired[c] == record.WantNone:
 			s, p := &t.partition(l, pt.ID)[c], t.promote(l, pt, c, source)
 			p.ended, p.ofOtherTopic = l.Now, true
+			if HasNamesake(l, TopicOn{c, topic.ID}) { // no mirror can copy it there, so it does not lag
+				p.gaps = nil
+			}
 			s.promotions = append(s.promotions, p)
 		}
 	}
 }
 
-// promoteAtOnce records a promotion of cluster c that has no stop sequence to wait for.
+// promoteAtOnce records a promotion of cluster c that has no stop sequence to wait for. It includes the topics of that name which
+// production has left for this one.
 func (t *Lag) promoteAtOnce(l *ledger.Ledger, c id.Cluster, topic id.Topic) {
+	names := l.Topology.Names
 	for _, pt := range l.Parts {
-		if pt.ID.Topic == topic {
+		if pt.ID.Topic == topic || pt.Loss.Authority == c && names.BaseName(pt.ID.Topic) == names.BaseName(topic) {
 			s, p := &t.partition(l, pt.ID)[c], t.promote(l, pt, c, sourceOf(l, pt, c))
 			p.ended, p.failover = l.Now, noFailover
 			s.promotions = append(s.promotions, p)

@@ -101,3 +101,11 @@ func cutSince(l *ledger.Ledger, pt *ledger.Part, a, b id.Cluster) id.Duration {
 	}
 	return earliest
 }
+
+// HasNamesake reports whether a cluster has another topic with the name of this one, which keeps every mirror from copying it there.
+func HasNamesake(l *ledger.Ledger, at TopicOn) bool {
+	names := l.Topology.Names
+	return slices.ContainsFunc(l.Metadata.Topics, func(t *ledger.Topic) bool {
+		return t.ID != at.Topic && t.Partitions[at.Cluster].N > 0 && names.BaseName(t.ID) == names.BaseName(at.Topic)
+	})
+}
