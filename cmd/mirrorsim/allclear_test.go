@@ -137,7 +137,7 @@ func TestProductionMustBeReadableAtTheEnd(t *testing.T) {
 		{"the controller returns", ending(controller+" for 10m", follower, "wait 11m"), 0, []string{"orders west 0 10m"}},
 		{"a second stop moves production away", append(ending(
 			"start orders in to-east", "until same-log west/orders east/orders", "stop orders in to-east", "until writable east/orders",
-			"fault crash east", "wait 10m", "stop orders in to-west", "wait 1m",
+			"fault crash east", "wait 10m", "stop orders in to-west", "wait 1m", "expect excused production-moved",
 		), "protocol aligned", "protocol aligned\nset stop-from=any"), 0, []string{"orders west 0 10m"}},
 		{"drill", append(ending("fault crash west for 10m", "wait 11m", "production orders on east"), "produce pw west/orders-0 3\n", ""),
 			0, []string{"orders east 0 0s"}},

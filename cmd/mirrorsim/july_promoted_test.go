@@ -3,7 +3,7 @@ package main
 import "testing"
 
 const (
-	liftedNote = `taken out of the exclusion of another that includes it: west/shop-stock\. On the July .* erased the new records`
+	liftedNote = `selected by the filters of another: west/shop-stock\. On the July .* erased the new records`
 
 	restartRunbook = "restart-after-failover"
 	shutdownStep   = "fault shutdown west2 for 30s\n"

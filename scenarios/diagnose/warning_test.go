@@ -85,7 +85,7 @@ func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 			{"fault corrupt A/t-0 offset=1; !live read-back", "fault corrupt A/t-0 offset=1 for 1h; live read-back"},
 			{"!retention B/t-0 before=3", "retention A/t-0 before=3"},
 			{"!config m on B exclude-groups=G", "config m on B exclude-groups=g.*"},
-			{"!config m on B exclude-groups=G,h", "config m on B exclude-groups=g,h"},
+			{"!config m on B exclude-groups=G,h", "config m on B exclude-groups=g,h.*"},
 		},
 		warnings.PropertyExcused: {
 			{uncleanLoss, uncleanLoss + "; expect excused durability,linearizable-log"},

@@ -291,7 +291,7 @@ func TestMalformedExpectations(t *testing.T) {
 		{"expect leader B/t-0=a0", `"B/t-0=a0": cluster B has no such broker; accepted: b0, b1, b2, none`},
 		{"expect reads p=1", `"p=1": a producer client cannot read; accepted: r`},
 		{"expect excused durability,truth", `"truth": unknown property, or kind of step or harm; accepted: ` +
-			"epoch-order, leader-epoch, era-boundary, log-matching, mirror-prefix and 71 more (`--json` lists them)"},
+			"epoch-order, leader-epoch, era-boundary, log-matching, mirror-prefix and 72 more (`--json` lists them)"},
 		{"expect holds truth", `"truth": unknown property; accepted: ` +
 			"epoch-order, leader-epoch, era-boundary, log-matching, mirror-prefix and 44 more (`--json` lists them)"},
 		{"expect lost B/__mirror_state-2=0", `"B/__mirror_state-2=0": the topic has no such partition; accepted: 0 to 1`},

@@ -27,7 +27,7 @@ type restop struct {
 }
 
 func (m *unaskedMoves) observe(e *event.Event) {
-	if !m.run.seeksAllHarm() {
+	if !m.run.Booted() || !m.run.seeksAllHarm() {
 		return
 	}
 	switch e.Kind {

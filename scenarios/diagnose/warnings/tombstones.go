@@ -19,7 +19,7 @@ type overdueTombstones struct {
 }
 
 func (o *overdueTombstones) observe(e *event.Event) {
-	if e.Kind != event.Appended || o.run.Layout().Settings.RetentionCheck == 0 || !o.run.seeksAllHarm() {
+	if e.Kind != event.Appended || !o.run.Booted() || o.run.Layout().Settings.RetentionCheck == 0 || !o.run.seeksAllHarm() {
 		return
 	}
 	appended := typed.AsAppended(e)
