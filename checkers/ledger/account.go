@@ -87,7 +87,8 @@ type removal struct {
 
 func (ac *Accounting) newAudit(pt *Part) *audit {
 	l := ac.ledger
-	a := &audit{Ledger: l, pt: pt, timeline: l.Production.productionOf(pt), serving: l.Production.serving(pt), logs: make([]searchable, len(pt.In))}
+	a := &audit{Ledger: l, pt: pt, timeline: l.Production.productionOf(pt), serving: l.Production.serving(pt),
+		logs: make([]searchable, len(pt.In))}
 	for c, cp := range pt.In {
 		if cp.Registered {
 			a.logs[c].Shadow = l.Logs.OfCluster(pt, id.Cluster(c))

@@ -31,8 +31,8 @@ type Change struct {
 	startBefore int64 // the log start offset before it
 }
 
-// reset empties c, and keeps the memory of its lists.
-func (c *Change) reset() { *c = Change{Missing: c.Missing[:0], Transitions: c.Transitions[:0]} }
+// resetChange empties c, and keeps the memory of its lists.
+func (c *Change) resetChange() { *c = Change{Missing: c.Missing[:0], Transitions: c.Transitions[:0]} }
 
 // Previous has values from before an event. Each comment names the kinds of event that set the field.
 type Previous struct {

@@ -10,8 +10,8 @@ import (
 	"mirrorsim/model/id"
 )
 
-// CommittedLog is a partition's log on one cluster as a whole. The newest leader's replica stands for it, and a follower's truncation counts
-// only if that follower is elected.
+// CommittedLog is a partition's log on one cluster as a whole. The newest leader's replica stands for it, and a follower's truncation
+// counts only if that follower is elected.
 //
 // History lists each batch that a replica has appended. A batch is committed once a leader's high watermark passes it, or a client gets an
 // acks=all acknowledgement. Every committed batch that the newest leader lacks has a fate, which is the reason why it is gone.
@@ -186,7 +186,8 @@ func (g *CommittedLog) unshare() { g.History = g.History.Clone() }
 func (g *CommittedLog) appendState(dst []byte) []byte {
 	h := &g.newestLeader
 	dst = Words(dst, g.History.Digest(), uint64(h.epoch)<<11|uint64(h.node)<<3|flagBits(h.unclean, h.lostWrites),
-		uint64(h.removedStart), uint64(g.highestStart), uint64(g.ExcusedBelow), uint64(g.mayLackWrites), uint64(g.corrupt)<<1|id.Bit64(g.wasCorrupt),
+		uint64(h.removedStart), uint64(g.highestStart), uint64(g.ExcusedBelow), uint64(g.mayLackWrites),
+		uint64(g.corrupt)<<1|id.Bit64(g.wasCorrupt),
 		uint64(g.wiped), uint64(h.lostBeforeFailover), uint64(len(g.deleting)))
 	for _, d := range g.deleting {
 		dst = Words(dst, uint64(d.before), uint64(d.reached))

@@ -53,7 +53,8 @@ func mirroredChain() *Ledger {
 	fold(origin, typed.TopicCreated{Topic: internalPartition.Topic, Flags: event.TransactionStateTopic}.Pack())
 	for i, client := range []id.Node{ownClient, otherClient} {
 		offset, producer := int64(i), int64(7+i)
-		l.addPart(mirroredPartition).In[origin].History.Add(&record.Batch{Base: offset, Last: offset, ProducerID: producer, Transactional: true}, -1)
+		l.addPart(mirroredPartition).In[origin].History.Add(&record.Batch{Base: offset, Last: offset, ProducerID: producer,
+			Transactional: true}, -1)
 		added := record.Transaction{Client: client, ProducerID: producer, Partitions: []id.Partition{mirroredPartition}}
 		l.addPart(internalPartition).In[origin].History.Add(record.NewTransactions([]record.Transaction{added}).At(offset, 0), -1)
 	}
@@ -152,7 +153,8 @@ func TestCloneIsolatesUpstreamClusters(t *testing.T) {
 	clone.Fold(&start)
 	log := depend.At(checked, mirroredPartition).Log(committed.Any)
 	if l.Histories.DamageTo(log) != "" || clone.Histories.DamageTo(log) == "" {
-		t.Errorf("the damage is %q in the original and %q in the clone, want it only in the clone", l.Histories.DamageTo(log), clone.Histories.DamageTo(log))
+		t.Errorf("the damage is %q in the original and %q in the clone, want it only in the clone", l.Histories.DamageTo(log),
+			clone.Histories.DamageTo(log))
 	}
 }
 

@@ -151,8 +151,9 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 	}
 }
 
-// lostSuccessors extends the damage of this event to each record that the newest leader's log s has compacted away, if the event has removed a
-// newer record of its key and s has no other. A record that only a follower lacks is not damaged, because the follower can copy it.
+// lostSuccessors extends the damage of this event to each record that the newest leader's log s has compacted away, if the event has
+// removed a newer record of its key and s has no other. A record that only a follower lacks is not damaged, because the follower can copy
+// it.
 func (t tracker) lostSuccessors(s *Shadow) {
 	for i := range s.Log {
 		entry := &s.Log[i]
@@ -178,8 +179,8 @@ func (t tracker) reused(s *Shadow, start int64) {
 	}
 }
 
-// vanished accounts for a batch that the newest leader lacks, although the newest leader did not remove it as the leader. faulted says whether
-// a fault outside the fault model is the reason.
+// vanished accounts for a batch that the newest leader lacks, although that broker did not remove it as the leader. faulted says
+// whether a fault outside the fault model is the reason.
 func (t tracker) vanished(x *committed.Batch, faulted bool) {
 	s := cmp.Or(t.Log(t.cp.newestLeader.node, t.pt.ID), &Shadow{})
 	deleted := x.Last < s.Start && t.Histories.WasBelowLogStart(t.pt, x.Batch)

@@ -10,8 +10,8 @@ import "mirrorsim/model/id"
 // only if that follower is elected. Batches below every log start offset are forgotten.
 //
 // An unclean election, or the loss of unflushed writes on every electable replica, is outside the fault model. The batches that such a
-// fault has changed are damage. Damage reaches another cluster only through a mirror that has run since, which Part.flows records. A checker
-// states what each check depends on, and package checks decides whether damage excuses it.
+// fault has changed are damage. Damage reaches another cluster only through a mirror that has run since, which Part.flows records. A
+// checker states what each check depends on, and package checks decides whether damage excuses it.
 type Histories struct {
 	ledger *Ledger
 

@@ -137,7 +137,7 @@ func (l *Ledger) bind() {
 // Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
 func (l *Ledger) Fold(e *event.Event) {
 	l.Now, l.LastEvent = e.At, e.Index
-	l.Change.reset()
+	l.resetChange()
 	switch e.Kind.Group() {
 	case event.WorldEvents:
 		l.foldWorld(e)

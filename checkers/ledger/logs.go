@@ -105,7 +105,8 @@ func (ls *Logs) LastStable(n id.Node, p id.Partition) int64 {
 	return 0
 }
 
-// ISRSurvivesLossOf reports whether every partition would keep an ISR member that is up and whose log is whole, if n went down and lost writes.
+// ISRSurvivesLossOf reports whether every partition would keep an ISR member that is up and whose log is whole, if n went down and lost
+// writes.
 func (ls *Logs) ISRSurvivesLossOf(n id.Node) bool {
 	for _, pt := range ls.ledger.Parts {
 		for _, cp := range pt.In {

@@ -218,7 +218,7 @@ func (md *Metadata) foldPartitionChanged(e *event.Event, c id.Cluster) {
 			s.caughtUp()
 		}
 	}
-	cp.Registration.apply(change)
+	cp.applyChange(change)
 	var dark id.Set
 	for n, x := range md.Nodes {
 		// A delayed ISR expansion can add a broker after its power loss, until it has registered again.

@@ -131,7 +131,8 @@ func (r *MirrorRun) truncatedToLME() { r.Copy = true }
 
 func (r *MirrorRun) setAligned(aligned bool) { r.Aligned = aligned }
 
-// doubtAlignment clears Aligned until MIRRORING is committed. Nothing is appended before that, and the source or the leader may have changed.
+// doubtAlignment clears Aligned until MIRRORING is committed. Nothing is appended before that, and the source or the leader may have
+// changed.
 func (r *MirrorRun) doubtAlignment() { r.Aligned = r.Aligned && r.followed }
 
 // setDeparture records from which offset the source's log may differ, or -1 once the source has confirmed the copy.

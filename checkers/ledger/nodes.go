@@ -32,7 +32,9 @@ func (md *Metadata) IsControl(n id.Node) bool {
 // Coordinates tells whether n leads a partition of __mirror_state of its cluster by the metadata log.
 func (md *Metadata) Coordinates(n id.Node) bool {
 	c := md.ledger.Cluster(n)
-	return c != NoCluster && slices.ContainsFunc(md.ledger.Parts, func(pt *Part) bool { return md.Topics[pt.Topic].MirrorStates && pt.In[c].Leader == n })
+	return c != NoCluster && slices.ContainsFunc(md.ledger.Parts, func(pt *Part) bool {
+		return md.Topics[pt.Topic].MirrorStates && pt.In[c].Leader == n
+	})
 }
 
 // Up returns the running nodes among those that a set can hold, which include all brokers.

@@ -31,7 +31,7 @@ func (hs *Histories) forget(pt *Part) {
 	}
 	for _, cp := range pt.In {
 		cp.History.Forget(low)
-		cp.Writes.forget(low, &pt.Loss)
+		cp.forgetWrites(low, &pt.Loss)
 	}
 }
 

@@ -10,8 +10,8 @@ import (
 	"mirrorsim/model/record"
 )
 
-// Writes has the produce requests to a partition on one cluster. A request is an [Op] in Pending from its call until it returns, and is then
-// in Was.Op. A success with acks=all adds an [Ack], which stays until its batch is below every log start offset.
+// Writes has the produce requests to a partition on one cluster. A request is an [Op] in Pending from its call until it returns, and is
+// then in Was.Op. A success with acks=all adds an [Ack], which stays until its batch is below every log start offset.
 type Writes struct {
 	Pending  []Op // oldest first
 	Acked    []Ack
@@ -37,7 +37,8 @@ func (w *Writes) built(op uint32, b *record.Batch) {
 	}
 }
 
-// firstSent records the first attempt of the i-th request. floor is the lowest offset at which it can be appended, or -1 if that is unknown.
+// firstSent records the first attempt of the i-th request. floor is the lowest offset at which it can be appended, or -1 if that is
+// unknown.
 func (w *Writes) firstSent(i int, floor int64) {
 	o := &w.Pending[i]
 	if o.sent = true; floor >= 0 {
@@ -93,8 +94,8 @@ func (w *Writes) transactionCommitted(client id.Node, result typed.TransactionRe
 	}
 }
 
-// forget drops what is below offset low, unless it is listed as lost.
-func (w *Writes) forget(low int64, losses *Losses) {
+// forgetWrites drops what is below offset low, unless it is listed as lost.
+func (w *Writes) forgetWrites(low int64, losses *Losses) {
 	w.Acked = slices.DeleteFunc(w.Acked, func(a Ack) bool { return a.Trimmed && a.Batch.Last < low && !losses.Accounts(a.Batch) })
 	w.commits = slices.DeleteFunc(slices.Clone(w.commits), func(x commit) bool { return x.last < low })
 }

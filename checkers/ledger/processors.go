@@ -117,7 +117,8 @@ func (rs *Records) overwrites(e *event.Event, app *processing.App, s processing.
 	return stored.Group == app.Client && stored.Partition == s.Partition && (stored.Origin != record.CommitMember || stored.Tombstone)
 }
 
-// PartsOfProcessor returns the input p and the partitions of its output topics that cluster c has. ok is false if c lacks one of these topics.
+// PartsOfProcessor returns the input p and the partitions of its output topics that cluster c has. ok is false if c lacks one of these
+// topics.
 func (rs *Records) PartsOfProcessor(app *processing.App, c id.Cluster, p id.Partition) (parts []*Part, ok bool) {
 	l := rs.ledger
 	missing := slices.Clone(app.Outputs(p))

@@ -22,7 +22,7 @@ type Registration struct {
 
 func newRegistration() Registration { return Registration{Leader: id.None, LeaderEpoch: -1} }
 
-func (r *Registration) apply(change typed.PartitionChanged) {
+func (r *Registration) applyChange(change typed.PartitionChanged) {
 	if change.Leader != r.Leader {
 		r.ElectedIn = change.LeaderEpoch
 	}

@@ -15,7 +15,8 @@ func (r *LossReport) AppendText(dst []byte, names *id.Names) []byte {
 	return r.AppendFate(append(dst, "partition "+names.Partition(r.Partition)...), names, spell.Age)
 }
 
-// AppendFate appends the part of the text that follows the partition's name. formatTime formats the time for which both clusters were writable.
+// AppendFate appends the part of the text that follows the partition's name. formatTime formats the time for which both clusters were
+// writable.
 func (r *LossReport) AppendFate(dst []byte, names *id.Names, formatTime func(id.Duration) string) []byte {
 	switch {
 	case r.Decided && r.Authority == NoCluster:
@@ -108,7 +109,8 @@ func (r *LossReport) appendTransactions(dst []byte, names *id.Names) []byte {
 func (r *LossReport) appendTurned(dst []byte, names *id.Names) []byte {
 	own := slices.DeleteFunc(slices.Clone(r.Turned), func(x TurnedTransaction) bool { return x.Source != x.Destination })
 	if n := len(r.Turned) - len(own); n > 0 {
-		dst = append(dst, "  reversed: "+spell.Several(n, "transaction", "transactions")+" committed at the source but aborted by the failover\n"...)
+		count := spell.Several(n, "transaction", "transactions")
+		dst = append(dst, "  reversed: "+count+" committed at the source but aborted by the failover\n"...)
 	}
 	for _, x := range r.Turned {
 		if x.Source != x.Destination {

@@ -178,8 +178,8 @@ func (rs *Records) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Sha
 		return
 	}
 	x := s.Ended[i]
-	y := turned{source: rs.ledger.Metadata.SourceCluster(c, cp.Stop.Mirror), destination: c, producer: x.producer, epoch: x.epoch, first: x.First,
-		marker: x.marker, failovers: len(pt.Loss.Failovers), active: pt.Loss.Authority == c || !pt.Loss.involves(c)}
+	y := turned{source: rs.ledger.Metadata.SourceCluster(c, cp.Stop.Mirror), destination: c, producer: x.producer, epoch: x.epoch,
+		first: x.First, marker: x.marker, failovers: len(pt.Loss.Failovers), active: pt.Loss.Authority == c || !pt.Loss.involves(c)}
 	origin := rs.producedOn(pt, s.At(max(y.first, s.firstBatchOf(y.producer))))
 	if origin != NoCluster {
 		y.source = origin // the transaction's coordinator may be further up a chain, or on c itself

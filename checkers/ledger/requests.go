@@ -36,7 +36,9 @@ func (pr *Production) recordIntent(c id.Cluster, before record.Desired, intent t
 
 // recordExclusion applies that a config change has added a topic to the exclude list of mirror m on cluster c.
 func (pr *Production) recordExclusion(c id.Cluster, m id.Mirror, topic id.Topic) {
-	if slices.ContainsFunc(pr.ledger.Metadata.Topics, func(t *Topic) bool { return t.ID == topic && t.Mirror[c] == m && mirrors(t.Desired[c]) }) {
+	if slices.ContainsFunc(pr.ledger.Metadata.Topics, func(t *Topic) bool {
+		return t.ID == topic && t.Mirror[c] == m && mirrors(t.Desired[c])
+	}) {
 		pr.recordRequest(c, topic)
 	}
 }

@@ -79,9 +79,9 @@ type recovery struct {
 	called uint64
 }
 
-// WhyFailed is why a partition of which a mirror wants records cannot have them: the reason of FAILED, or of the failure that is being tried
-// again, where what the history shows of the source lets no retry succeed; NoReason if it can have them. A run ends at some moment, and
-// what is refused for good stands then in FAILED, or in a retry.
+// WhyFailed is why a partition of which a mirror wants records cannot have them: the reason of FAILED, or of the failure that is being
+// tried again, where what the history shows of the source lets no retry succeed; NoReason if it can have them. A run ends at some moment,
+// and what is refused for good stands then in FAILED, or in a retry.
 func (ms *Mirrors) WhyFailed(pt *Part, c id.Cluster) record.Reason {
 	l := ms.ledger
 	cp, topic := pt.In[c], l.Topic(pt)

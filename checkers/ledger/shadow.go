@@ -51,13 +51,14 @@ type Shadow struct {
 	Reset       int64         // the offset of the newest MIRROR_PID_RESET in the log; -1 if there is none
 	Open        []Transaction // by first offset
 	Ended       []Transaction // by marker; appended to or cut, never changed in place
-	LostEnd     int64         // the log end before a power loss took the tail; 0 once the log is as long again, back in the ISR, or the leader's
-	lostStart   int64         // the log start offset before the disk was lost; valid while LostEnd is set
-	Version     uint64        // counts the changes of the log
-	Cuts        uint64        // counts the truncations and restarts
-	deleted     bool          // the topic is deleted, and this broker has not heard of it
-	Corrupt     bool          // a batch is corrupt on this replica's disk
-	Compacted   bool          // compaction has removed something of the partition, here or in another log
+	// LostEnd is the log end before a power loss took the tail; 0 once the log is as long again, back in the ISR, or the leader's.
+	LostEnd   int64
+	lostStart int64  // the log start offset before the disk was lost; valid while LostEnd is set
+	Version   uint64 // counts the changes of the log
+	Cuts      uint64 // counts the truncations and restarts
+	deleted   bool   // the topic is deleted, and this broker has not heard of it
+	Corrupt   bool   // a batch is corrupt on this replica's disk
+	Compacted bool   // compaction has removed something of the partition, here or in another log
 
 	TruncatedAt id.Duration // when it last truncated as a leader; 0 once it has appended again
 

@@ -186,7 +186,8 @@ func (s *Shadow) reloadOrphans(reported []ProducerEntry, e *event.Event) {
 	for _, p := range reported {
 		i := slices.IndexFunc(s.Open, func(x Transaction) bool { return x.producer == p.Producer && x.epoch == p.Epoch && x.below })
 		if i < 0 {
-			i, s.Open = len(s.Open), append(s.Open, Transaction{producer: p.Producer, epoch: p.Epoch, at: e.At, Index: e.Index, below: true, marker: -1})
+			i, s.Open = len(s.Open), append(s.Open, Transaction{producer: p.Producer, epoch: p.Epoch, at: e.At, Index: e.Index, below: true,
+				marker: -1})
 		}
 		s.Open[i].First, s.Open[i].firstCompacted = p.Transaction, false
 	}
@@ -268,7 +269,8 @@ func (s *Shadow) firstUncompacted(x *Transaction) int64 {
 
 // String is a transaction in words.
 func (x *Transaction) String() string {
-	return "the transaction of producer " + spell.Num(x.producer) + " (epoch " + spell.Num(int64(x.epoch)) + ", first offset " + spell.Num(x.First) + ")"
+	return "the transaction of producer " + spell.Num(x.producer) + " (epoch " + spell.Num(int64(x.epoch)) + ", first offset " +
+		spell.Num(x.First) + ")"
 }
 
 // Pinned says which transaction keeps the last stable offset of s where it is.

@@ -95,7 +95,7 @@ func (ms *Mirrors) takeEffect(pt *Part, c id.Cluster, version stateVersion, inde
 	case stored.Before != record.Unknown:
 		stored.Before = entry.state // a deposed coordinator may have stored the same state after another one
 	}
-	cp.MirrorState.takeEffect(entry, stored, left, index)
+	cp.takeEffect(entry, stored, left, index)
 	switch stored.State {
 	case record.Preparing:
 		ms.beginRun(pt, c, stored.Mirror, index)

@@ -299,7 +299,8 @@ func (v Judge) damageToMarkers(c id.Cluster, prepared *record.Transaction) strin
 	dependencies := []depend.Dependency{depend.Place{Cluster: c}.TransactionalID(prepared.Client)}
 	for _, p := range prepared.Partitions {
 		at := depend.At(c, p)
-		dependencies = append(dependencies, at.Log(committed.ProducerState(prepared.ProducerID)), depend.Since(at.MirrorStates(), v.ledger.LastEvent))
+		dependencies = append(dependencies, at.Log(committed.ProducerState(prepared.ProducerID)),
+			depend.Since(at.MirrorStates(), v.ledger.LastEvent))
 	}
 	return v.ledger.Histories.DamageTo(dependencies...)
 }

@@ -15,7 +15,8 @@ func (v Judge) owedRetry(t Task, reason record.Reason) string {
 		return ""
 	}
 	passed := reason == record.SourceUnreachable || reason == record.StorageError || reason == record.PartitionMissing ||
-		reason == record.ReverseActive && !l.Mirrors.IsLoop(t.Pt, t.Cluster) || reason == record.CorruptBatch && !l.Logs.HasCorruptBatch(t.Pt, source)
+		reason == record.ReverseActive && !l.Mirrors.IsLoop(t.Pt, t.Cluster) ||
+		reason == record.CorruptBatch && !l.Logs.HasCorruptBatch(t.Pt, source)
 	switch {
 	case cp.WasRecovered():
 		return "RecoverMirrorTopics succeeded afterwards"

@@ -85,7 +85,9 @@ func (v Judge) coordinatorWait(p placed) wait {
 	if log == nil || len(log.Open) == 0 || l.Records.IsHanging(origin, &log.Open[0]) {
 		return wait{}
 	}
-	owner := slices.IndexFunc(l.Records.Transactions, func(x ledger.Coordinated) bool { return x.Cluster == origin && x.Producer == log.Open[0].Producer() })
+	owner := slices.IndexFunc(l.Records.Transactions, func(x ledger.Coordinated) bool {
+		return x.Cluster == origin && x.Producer == log.Open[0].Producer()
+	})
 	for _, states := range v.internal(origin, isTransactionsTopic) {
 		cp, stored := states.state(), l.Logs.OfCluster(states.pt, origin)
 		minISR := min(int(l.Topic(states.pt).MinISR[origin]), cp.Assigned.Len())

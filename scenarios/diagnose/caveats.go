@@ -95,7 +95,9 @@ func linesByReason(list []Excuse, layout string) []string {
 // withdrawWarnings removes the warnings about statements that have been ineffective so far, and were effective in r.
 func (c *Caveats) withdrawWarnings(r *Diagnosis) {
 	c.Warnings = slices.DeleteFunc(c.Warnings, func(w warnings.Warning) bool {
-		return w.IsIneffective() && !slices.ContainsFunc(r.Warnings, func(x warnings.Warning) bool { return x.IsIneffective() && x.SameStatement(w) })
+		return w.IsIneffective() && !slices.ContainsFunc(r.Warnings, func(x warnings.Warning) bool {
+			return x.IsIneffective() && x.SameStatement(w)
+		})
 	})
 }
 

@@ -52,7 +52,8 @@ func TestRunValidatesGoValues(t *testing.T) {
 	}
 	produce := &format.Produce{Client: "p", To: format.TP{Cluster: "A", Topic: "t"}, Count: 2}
 	s.Steps = append(s.Steps, format.Step{Do: produce})
-	if r, err := Run(s, runner.Options{}); err != nil || r.Violated() || !strings.HasSuffix(runner.Baked(s, nil, r.Result).String(), "produce p A/t-0 2\n") {
+	if r, err := Run(s, runner.Options{}); err != nil || r.Violated() ||
+		!strings.HasSuffix(runner.Baked(s, nil, r.Result).String(), "produce p A/t-0 2\n") {
 		t.Errorf("a produce with default options: %v", err)
 	}
 	produce.Client = "nobody"

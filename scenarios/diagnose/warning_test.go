@@ -168,7 +168,8 @@ func TestGeneratedScenariosAreReviewedOnlyOnRequest(t *testing.T) {
 		var runs [2]*Diagnosis
 		for i, strict := range []bool{false, true} {
 			var err error
-			if runs[i], err = (Policy{Strict: strict}).Run(generate.Generate(seed, faults.Swarm), runner.Options{}.WithLevel(seed, faults.Swarm)); err != nil {
+			if runs[i], err = (Policy{Strict: strict}).Run(generate.Generate(seed, faults.Swarm),
+				runner.Options{}.WithLevel(seed, faults.Swarm)); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -16,7 +16,8 @@ import (
 // also fail under plain hardened. That leaves a failure with a fix to its finding, and one that needs the user's changes to the user.
 func (c *inquiry) limitBehind(ctx context.Context, config protocol.Config, p runner.Problem) *mechanism.Limit {
 	plainHardened := allFixes(c.published, nil).on(c.published)
-	if !mechanism.LimitViolates(p.Property) || !c.trial.shows(ctx, plainHardened, p) || dropsViolations(c.run(ctx, config).Result, p.Property) {
+	if !mechanism.LimitViolates(p.Property) || !c.trial.shows(ctx, plainHardened, p) ||
+		dropsViolations(c.run(ctx, config).Result, p.Property) {
 		return nil
 	}
 	key := failureUnder{config, p.Property, p.Identity}

@@ -207,7 +207,8 @@ func (f *failure) minimize() (s *format.Scenario, heading string) {
 	})
 	switch {
 	case err != nil:
-		return runner.Baked(f.scenario, f.design, f.result.Result), "Minimizing failed: " + strings.TrimSpace(err.Error()) + "\n\nOriginal scenario"
+		return runner.Baked(f.scenario, f.design, f.result.Result), "Minimizing failed: " + strings.TrimSpace(err.Error()) +
+			"\n\nOriginal scenario"
 	case small.StoppedEarly:
 		return small.Scenario, "Partly minimized scenario"
 	}

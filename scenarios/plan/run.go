@@ -265,7 +265,9 @@ func (s *simulation) runOnce(ctx context.Context, x *script, seed uint64) (_ *ou
 			Message: "this partition cannot be simulated: " + bad.Message, Want: bad.Want}
 	}
 	o := x.observer(lines)
-	options := runner.Options{Protocol: *s.config, Observers: []runner.Observer{o}, Deliver: o.deliver, Stop: func() bool { return ctx.Err() != nil }}
+	options := runner.Options{Protocol: *s.config, Observers: []runner.Observer{o}, Deliver: o.deliver, Stop: func() bool {
+		return ctx.Err() != nil
+	}}
 	if s.options.Level == faults.None {
 		options = options.WithSeed(seed) // as mirrorsim run does
 	} else {

@@ -99,7 +99,9 @@ func TestAProductionLineIsNoFailover(t *testing.T) {
 		"stop * in m\nuntil writable B/*\n": false,
 	} {
 		r := play(t, twoTopics+steps+named)
-		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return strings.Contains(w.Problem, "read-only copy") }); got != want {
+		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool {
+			return strings.Contains(w.Problem, "read-only copy")
+		}); got != want {
 			t.Errorf("after %q: warnings %v", steps, r.Warnings)
 		}
 	}

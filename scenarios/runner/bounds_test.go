@@ -75,7 +75,9 @@ func TestBoundsThatCannotFailWarn(t *testing.T) {
 		"consume g A/t-0\nexpect passed-over g B/t-0<=1\n": true,
 	} {
 		r := play(t, twoTopics+steps)
-		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.CannotFail }); got != warns || r.Violated() {
+		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool {
+			return w.Kind == warnings.CannotFail
+		}); got != warns || r.Violated() {
 			t.Errorf("%q: warnings %v, %s", steps, r.Warnings, r.Summary())
 		}
 	}

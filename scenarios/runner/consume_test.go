@@ -31,7 +31,9 @@ func TestOnlyAssignedPartitionsCountAsConsumed(t *testing.T) {
 		"expect read-again g B/u=0\n":   true,
 	} {
 		r := play(t, grown+line)
-		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.CannotFail }); got != warns || r.Violated() {
+		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool {
+			return w.Kind == warnings.CannotFail
+		}); got != warns || r.Violated() {
 			t.Errorf("%q: warnings %v, %s", line, r.Warnings, r.Summary())
 		}
 	}
@@ -51,7 +53,9 @@ func TestConsumerThatStopsIsAWarning(t *testing.T) {
 		"reset-offset g B/u-0 to=0\n" + stops + "wait 1m\n":                                 false,
 	} {
 		r := play(t, twoTopics+steps)
-		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.RequestFailed }); got != warns || r.Violated() {
+		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool {
+			return w.Kind == warnings.RequestFailed
+		}); got != warns || r.Violated() {
 			t.Errorf("%q: warnings %v, %s", steps, r.Warnings, r.Summary())
 		}
 	}

@@ -56,7 +56,8 @@ func (c *cursor) waitFor(wait done, now id.Duration) {
 	c.Phase, c.wait, c.Limit = UnderWay, wait, now+wait.limit
 }
 
-// comeToRest makes the run wait for quiet if its last step has just completed, so that the end is judged at rest. It reports whether it does.
+// comeToRest makes the run wait for quiet if its last step has just completed, so that the end is judged at rest. It reports whether it
+// does.
 func (c *cursor) comeToRest(now id.Duration) bool {
 	if !c.atLastStep() || c.Phase != UnderWay || c.wait.atRest {
 		return false

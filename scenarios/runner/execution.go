@@ -32,7 +32,7 @@ func newRun(w *wiring, o Options) *Execution {
 // Fork is a second run that goes on from here, answered by c (nil: the same chooser, which both then share). Nobody listens to
 // it, and it takes no history down. It must not be called in the midst of a step.
 func (r *Execution) Fork(c choice.Chooser) *Execution {
-	f := &Execution{runState: r.runState.fork(c), Options: r.Options, Faults: r.Faults.fork()}
+	f := &Execution{runState: r.forkState(c), Options: r.Options, Faults: r.Faults.fork()}
 	f.Options.Deliver, f.Options.Observers, f.Options.History, f.Options.Progress = nil, nil, nil, nil
 	f.performer = r.performer.fork(f)
 	f.judge = r.judge.fork(&f.runState)

@@ -40,7 +40,8 @@ func runBriefOutage(t *testing.T, choose, revision string, sets ...string) (r *r
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r, err = runner.Run(s, runner.Options{Protocol: d.Config, CrossCheck: true, Observers: []runner.Observer{runner.Listener(func(*event.Event) { heard++ })}}); err != nil {
+	if r, err = runner.Run(s, runner.Options{Protocol: d.Config, CrossCheck: true,
+		Observers: []runner.Observer{runner.Listener(func(*event.Event) { heard++ })}}); err != nil {
 		t.Fatal(err)
 	}
 	return r, heard

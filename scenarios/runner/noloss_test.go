@@ -123,7 +123,9 @@ func TestLossExpectationsThatCheckNothingWarn(t *testing.T) {
 		stopped + "create-partitions t on A partitions=4\nproduce p A/t-3 1\nexpect lost A/t=0\n": true,
 	} {
 		r := play(t, twoTopics+steps)
-		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.CannotFail }); got != warns || r.Violated() {
+		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool {
+			return w.Kind == warnings.CannotFail
+		}); got != warns || r.Violated() {
 			t.Errorf("%q: warnings %v, %s", steps, r.Warnings, r.Summary())
 		}
 	}

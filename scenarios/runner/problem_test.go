@@ -89,7 +89,8 @@ func TestGroups(t *testing.T) {
 		{"other cluster", problemOf(stop, "log-matching", siteAt(0, 0, "x"), 5, 35), first, true},
 		{"other property", problemOf(stop, "durability", siteAt(1, 0, "x"), 5, 35), first, false},
 		{"other check", problemOf(stop, "log-matching", siteAt(1, 0, "y"), 5, 35), first, false},
-		{"step renumbered", Failure{Expect: &format.Expect{Do: format.ErrorIs{}}, Text: "expect error 3=NONE"}.Problem(), Failure{Expect: &format.Expect{Do: format.ErrorIs{}}, Text: "expect error 12=NONE", Got: "x"}.Problem(), true},
+		{"step renumbered", Failure{Expect: &format.Expect{Do: format.ErrorIs{}}, Text: "expect error 3=NONE"}.Problem(),
+			Failure{Expect: &format.Expect{Do: format.ErrorIs{}}, Text: "expect error 12=NONE", Got: "x"}.Problem(), true},
 		{"other expectation", Failure{Text: "expect hw A/t-0=3"}.Problem(), Failure{Text: "expect hw A/t-0=4"}.Problem(), false},
 	} {
 		t.Run(c.name, func(t *testing.T) {

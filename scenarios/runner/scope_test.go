@@ -117,7 +117,9 @@ func TestScopesSelectLines(t *testing.T) {
 		if step.Violated() != c.applies || expectation.Violated() != c.applies {
 			t.Errorf("%+v: the step gives %q and the expectation %q", c, step.Summary(), expectation.Summary())
 		}
-		if warned := slices.ContainsFunc(expectation.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.CannotFail }); warned == c.applies {
+		if warned := slices.ContainsFunc(expectation.Warnings, func(w warnings.Warning) bool {
+			return w.Kind == warnings.CannotFail
+		}); warned == c.applies {
 			t.Errorf("%+v: warnings are %v", c, expectation.Warnings)
 		}
 	}

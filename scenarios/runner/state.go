@@ -24,8 +24,8 @@ type runState struct {
 	audience audience
 }
 
-// fork returns a state that goes on from here, with c as its chooser and without observers.
-func (s *runState) fork(c choice.Chooser) runState {
+// forkState returns a state that goes on from here, with c as its chooser and without observers.
+func (s *runState) forkState(c choice.Chooser) runState {
 	result := *s.Result
 	result.Failures = slices.Clone(result.Failures)
 	return runState{wiring: s.wiring, World: s.World.Fork(c), At: s.At, Result: &result}

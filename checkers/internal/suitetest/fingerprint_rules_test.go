@@ -60,7 +60,8 @@ var fieldRules = []rule{
 		rejection.since awaitedOffset.since mirrorRun.at mirrorRun.known staleWrite.at departureFromFailed.At`},
 	{omitted, "an event index: worlds that differ only in indexes are merged by design", `
 		Ledger.LastEvent Outage.Began GroupReads.began noOpenTransaction.began
-		Topic.DesiredBy partitionCount.Index TopicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended Transaction.Index
+		Topic.DesiredBy partitionCount.Index TopicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index
+		client.ended Transaction.Index
 		CommittedLog.ExcusedAt MirrorRun.Began MirrorRun.eraIndex MirrorRun.EndedBy stop.stepped Removal.earlier.Index
 		Failover.began Write.Appended owedRecord.Committed drop.Index row.detected Event.Index Origin.Event
 		cleanSwitch.index failedWrite.index clamp.index groupCommit.index entryHistory.forgotten entryHistory.highestAt removal.by
@@ -69,7 +70,8 @@ var fieldRules = []rule{
 	{omitted, "an incarnation, named by its offset in the metadata log: it is left out as event indexes are", `
 		Event.Life proposal.life entry.Life factReader.lives`},
 	{omitted, "it points back to the ledger", `
-		Metadata.ledger Logs.ledger Clients.ledger Groups.ledger Histories.ledger Mirrors.ledger Production.ledger Records.ledger Accounting.ledger`},
+		Metadata.ledger Logs.ledger Clients.ledger Groups.ledger Histories.ledger Mirrors.ledger Production.ledger
+		Records.ledger Accounting.ledger`},
 	{omitted, "the same in every world of a search", `
 		Ledger.Topology Ledger.Clusters nodeState.Cluster Suite.byKind Reporter.selected`},
 	{omitted, "set when the run ends, and no world is compared after that", `

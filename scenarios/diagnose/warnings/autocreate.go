@@ -62,7 +62,9 @@ func (ac *autoCreations) autoCreates(c id.Cluster) bool {
 }
 
 func (ac *autoCreations) exists(t topicOn) bool {
-	return slices.ContainsFunc(ac.run.Ledger().Metadata.Topics, func(x *ledger.Topic) bool { return x.ID == t.Topic && x.Partitions[t.Cluster].N > 0 })
+	return slices.ContainsFunc(ac.run.Ledger().Metadata.Topics, func(x *ledger.Topic) bool {
+		return x.ID == t.Topic && x.Partitions[t.Cluster].N > 0
+	})
 }
 
 // canAsk reports whether the client runs, and can reach a broker of the topic's cluster.

@@ -93,7 +93,8 @@ func (ex *expectations) vacuous(e format.Expectation) (vacuous bool, why, remedy
 		}
 		return ex.hadNoTimeToRead(e.Client)
 	case format.GroupReadIs:
-		if c, p := ex.run.Partition(e.TP); e.PassedOver && !e.AtMost && !ex.run.Ledger().Groups.GroupResumed(ex.run.Layout().Node[e.Client], c, p) {
+		if c, p := ex.run.Partition(e.TP); e.PassedOver && !e.AtMost &&
+			!ex.run.Ledger().Groups.GroupResumed(ex.run.Layout().Node[e.Client], c, p) {
 			return true, fmt.Sprintf("%s has not resumed from a committed offset on %v, and records skipped by reset= do not count", e.Client, e.TP),
 				"put `until committed` before `consume`, or use `expect reads`"
 		}

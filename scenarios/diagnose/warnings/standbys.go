@@ -59,7 +59,8 @@ func (f *failures) warnOfStandstill(at place, state record.State) {
 		if state != record.Failed {
 			symptom = "is to mirror, but ends " + state.Name(f.run.Layout().Names) + ", so the standby gets no new records"
 		}
-		kind, d = PartitionFailed, explained(symptom, obstacles.Explain(obstacles.EndHealthy, f.run.obstacles.OfPartition(at.Cluster, at.Partition)))
+		kind, d = PartitionFailed, explained(symptom,
+			obstacles.Explain(obstacles.EndHealthy, f.run.obstacles.OfPartition(at.Cluster, at.Partition)))
 	}
 	f.warn.harm(kind, 0, tp.Cluster+"/"+tp.Topic, f.warn.acceptedAtEnd(d, stateLine(tp, state)))
 }

@@ -32,7 +32,9 @@ func runSource(t rapid.TB, source, revision string) (*runner.Result, []event.Eve
 		t.Fatal(err)
 	}
 	var events []event.Event
-	r, err := runner.Run(s, runner.Options{Protocol: d.Config, Observers: []runner.Observer{runner.Listener(func(e *event.Event) { events = append(events, *e) })}})
+	r, err := runner.Run(s, runner.Options{Protocol: d.Config, Observers: []runner.Observer{runner.Listener(func(e *event.Event) {
+		events = append(events, *e)
+	})}})
 	if err != nil {
 		t.Fatal(err)
 	}

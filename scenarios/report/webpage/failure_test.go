@@ -116,7 +116,8 @@ func TestRunThatIsCutShort(t *testing.T) {
 			t.Errorf("no request timed out and no record was copied again: %.3000s", text)
 		}
 	}
-	if r := report.OfRun(&diagnose.Diagnosis{Result: result}, "", &runner.Design{}, nil); r.CutShort == "" || len(r.Unanswered) != 9 || len(r.Refused) != 3 {
+	if r := report.OfRun(&diagnose.Diagnosis{Result: result}, "", &runner.Design{}, nil); r.CutShort == "" || len(r.Unanswered) != 9 ||
+		len(r.Refused) != 3 {
 		t.Errorf("cut short %q, unanswered %v, refused %v", r.CutShort, r.Unanswered, r.Refused)
 	}
 }

@@ -46,7 +46,9 @@ func builtIn(t *testing.T, name string) *format.Scenario {
 func render(t *testing.T, s *format.Scenario, o runner.Options) ([]byte, *runner.Result) {
 	t.Helper()
 	var page bytes.Buffer
-	result, err := run(&page, s, o, diagnose.Policy{}, "mirrorsim run "+s.Name, func(*runner.Result) ([]namedFinding, error) { return nil, nil })
+	result, err := run(&page, s, o, diagnose.Policy{}, "mirrorsim run "+s.Name, func(*runner.Result) ([]namedFinding, error) {
+		return nil, nil
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -45,7 +45,9 @@ func recordScenario(t *testing.T, s *format.Scenario, revision string, change ..
 		f(&d.Config)
 	}
 	var h history
-	r, err := runner.Run(s, runner.Options{Protocol: d.Config, Observers: []runner.Observer{runner.Listener(func(e *event.Event) { h.events = append(h.events, *e) })}})
+	r, err := runner.Run(s, runner.Options{Protocol: d.Config, Observers: []runner.Observer{runner.Listener(func(e *event.Event) {
+		h.events = append(h.events, *e)
+	})}})
 	if err != nil {
 		t.Fatal(err)
 	}

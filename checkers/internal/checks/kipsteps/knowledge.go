@@ -294,7 +294,8 @@ func (j *judge) lmeCommitted(commit typed.PositionCommitted) {
 func (j *judge) requestCalled(call typed.AdminCalled) {
 	action, ok := call.Request.Action()
 	cluster := &j.clusters[j.cluster]
-	if !ok || action == wire.RecoverMirrorTopics || call.Patterns || !slices.Equal(cluster.controllers, []id.Node{j.l.Metadata.Controller(j.cluster)}) {
+	if !ok || action == wire.RecoverMirrorTopics || call.Patterns ||
+		!slices.Equal(cluster.controllers, []id.Node{j.l.Metadata.Controller(j.cluster)}) {
 		return
 	}
 	q := request{op: call.Op, cluster: j.cluster, topic: call.Topic, mirror: call.Mirror, action: action}
@@ -311,7 +312,8 @@ func (j *judge) requestCalled(call typed.AdminCalled) {
 	}
 	for index := range j.metadata().Partitions[j.cluster].N {
 		states := anyState
-		if pt := j.l.Seek(id.Partition{Topic: call.Topic, Index: index}); readable && pt != nil && !j.entryIsDamaged(j.cluster, pt.ID, call.Mirror) {
+		if pt := j.l.Seek(id.Partition{Topic: call.Topic, Index: index}); readable && pt != nil &&
+			!j.entryIsDamaged(j.cluster, pt.ID, call.Mirror) {
 			if stored := j.partitions.At(j.l, pt, j.cluster).entry(call.Mirror).state; !stored.pending {
 				states = setOf(stored.value) | unread
 			}

@@ -123,7 +123,8 @@ func (*durability) Finish(l *ledger.Ledger, r *checks.Reporter) {
 	for _, pt := range l.Parts {
 		for c, cp := range pt.In {
 			for _, a := range cp.Acked {
-				if x := cp.History.Find(a.Batch); cp.Excuse != "" && x != nil && x.Held && !x.Expired && !l.Logs.OnSomeDisk(pt, id.Cluster(c), a.Batch) {
+				if x := cp.History.Find(a.Batch); cp.Excuse != "" && x != nil && x.Held && !x.Expired &&
+					!l.Logs.OnSomeDisk(pt, id.Cluster(c), a.Batch) {
 					subject := checks.Partition(l, symptom.MissingRecord, pt, id.Cluster(c)).Batch(a.Batch)
 					gone := spell.Batch(a.Batch) + " of " + subject.Where()
 					v := subject.Violation("no replica has "+gone, [2]string{}, [2]uint64{})

@@ -90,7 +90,8 @@ func (x *describeCall) sample(l *ledger.Ledger, heard map[replicaID]int64) {
 	for i := range l.Metadata.Nodes {
 		source, ok := heard[replicaID{x.partition, id.Node(i)}]
 		s := l.Log(id.Node(i), x.partition)
-		if ok && s != nil && s.Role == ledger.Leading && l.Metadata.Nodes[i].Cluster == x.cluster && !slices.Contains(x.lags, source-s.HighWatermark) {
+		if ok && s != nil && s.Role == ledger.Leading && l.Metadata.Nodes[i].Cluster == x.cluster &&
+			!slices.Contains(x.lags, source-s.HighWatermark) {
 			x.lags = append(slices.Clip(x.lags), source-s.HighWatermark)
 		}
 	}

@@ -154,7 +154,9 @@ func contended(l *ledger.Ledger, c id.Cluster, m id.Mirror, word uint64) (other 
 
 // mirrorsSome tells whether mirror m of cluster c is to mirror some topic.
 func mirrorsSome(l *ledger.Ledger, c id.Cluster, m id.Mirror) bool {
-	return slices.ContainsFunc(l.Metadata.Topics, func(t *ledger.Topic) bool { return t.Desired[c] == record.WantMirroring && t.Mirror[c] == m })
+	return slices.ContainsFunc(l.Metadata.Topics, func(t *ledger.Topic) bool {
+		return t.Desired[c] == record.WantMirroring && t.Mirror[c] == m
+	})
 }
 
 // longSince tells whether mirror-wide work must have heard of what the source has had since then.

@@ -133,7 +133,8 @@ func (c *testCase) judge(x runner.Check) error {
 	case x.Wrong != "":
 		return errors.New(x.Wrong + ": " + x.Problem)
 	}
-	run := &verdict.Run{Scenario: x.Scenario, Seed: x.Seed, Steps: c.scenario, Options: c.options(), Result: &diagnose.Diagnosis{Result: x.Result}}
+	run := &verdict.Run{Scenario: x.Scenario, Seed: x.Seed, Steps: c.scenario, Options: c.options(),
+		Result: &diagnose.Diagnosis{Result: x.Result}}
 	v, err := verdict.JudgePinned(context.Background(), c.design, run)
 	if err != nil || v.New == nil {
 		return err

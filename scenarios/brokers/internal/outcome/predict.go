@@ -97,7 +97,8 @@ func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
 			p.Declared = append(p.Declared, *e)
 		}
 	}
-	result, err := diagnose.Run(&paced, runner.Options{Protocol: config, CrossCheck: true}.With(runner.Hooks{OnEvent: onEvent, OnStep: onStep}))
+	options := runner.Options{Protocol: config, CrossCheck: true}
+	result, err := diagnose.Run(&paced, options.With(runner.Hooks{OnEvent: onEvent, OnStep: onStep}))
 	if err != nil {
 		return nil, err
 	}

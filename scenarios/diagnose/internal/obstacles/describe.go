@@ -77,7 +77,8 @@ func (ts *topics) rivalOf(r reading, addressed id.Mirror) *Topic {
 	l := ts.run.Ledger()
 	for c := range id.Cluster(l.Clusters) {
 		other := ts.timeline.Mirrors.IntentOf(timeline.TopicOn{Cluster: c, Topic: r.Topic})
-		if c == r.Cluster || other.Desired == record.WantNone || l.Metadata.SourceCluster(c, other.Mirror) != l.Metadata.SourceCluster(r.Cluster, addressed) {
+		if c == r.Cluster || other.Desired == record.WantNone ||
+			l.Metadata.SourceCluster(c, other.Mirror) != l.Metadata.SourceCluster(r.Cluster, addressed) {
 			continue
 		}
 		if other.Desired == record.WantStopped || r.Desired == record.WantNone {

@@ -113,8 +113,8 @@ func shortened(answer string) string {
 func (m *watchedMachine) row(in leader.Input) *Row {
 	run := m.watch.run
 	about := SubjectOf(run.Layout().Names, m.led)
-	return &Row{Kind: Exchange, At: run.World().Now(), Node: run.Layout().Names.Node(m.node), Role: "leader", Led: m.led, About: []Subject{about},
-		Text: about.Partition + " <- " + inputText(in)}
+	return &Row{Kind: Exchange, At: run.World().Now(), Node: run.Layout().Names.Node(m.node), Role: "leader", Led: m.led,
+		About: []Subject{about}, Text: about.Partition + " <- " + inputText(in)}
 }
 
 // idle reports whether an exchange only keeps up a poll of a source that has nothing new. That is an empty response answered with the

@@ -49,7 +49,8 @@ func messageRow(run runner.View, m sim.Message) *Row {
 	switch request := api &^ 1; {
 	case request == wire.Fetch:
 		r.Internal = r.About[0].Internal()
-	case request == wire.AppendMetadata, request == wire.ControllerHeartbeat, request == wire.MetadataFetch && int(m.To) >= run.Layout().Brokers:
+	case request == wire.AppendMetadata, request == wire.ControllerHeartbeat,
+		request == wire.MetadataFetch && int(m.To) >= run.Layout().Brokers:
 		r.Internal = true
 	}
 	return r

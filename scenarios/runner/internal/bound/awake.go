@@ -55,5 +55,7 @@ func swappedByIdleMirror(r layout.Run, e *event.Event) bool {
 
 // isIdle reports whether mirror m on cluster c is not meant to copy any topic.
 func isIdle(l *ledger.Ledger, c id.Cluster, m id.Mirror) bool {
-	return !slices.ContainsFunc(l.Metadata.Topics, func(t *ledger.Topic) bool { return t.Mirror[c] == m && t.Desired[c] == record.WantMirroring })
+	return !slices.ContainsFunc(l.Metadata.Topics, func(t *ledger.Topic) bool {
+		return t.Mirror[c] == m && t.Desired[c] == record.WantMirroring
+	})
 }
