@@ -53,8 +53,6 @@ func TestPanicNamesTheRunTheInputAndTheFunction(t *testing.T) {
 		"check": {named(Invariant("mine", explosiveCheck)), []string{"scenario F1", "invariant mine panicked", "truncated: topic"}},
 		"NewCheck": {named(Invariants(runner.Invariant{Name: "mine", NewCheck: func() runner.EventCheck { explode(); return nil }})),
 			[]string{"NewCheck of invariant mine panicked"}},
-		"NewCheck without a check": {named(Invariants(runner.Invariant{Name: "mine", NewCheck: func() runner.EventCheck { return nil }})),
-			[]string{"NewCheck of invariant mine", "returned no check"}},
 		"AtEnd": {named(Invariants(runner.Invariant{Name: "mine", AtEnd: func(*checkers.Ledger) error { explode(); return nil }})),
 			[]string{"AtEnd of invariant mine panicked", "the ledger at "}},
 		"Sometimes": {named(Sometimes("mine", func(*checkers.Ledger, *event.Event) bool { return explode() })),
@@ -78,6 +76,11 @@ func TestPanicNamesTheRunTheInputAndTheFunction(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestANewCheckThatReturnsNoCheckFails(t *testing.T) {
+	empty := Invariants(runner.Invariant{Name: "mine", NewCheck: func() runner.EventCheck { return nil }})
+	wantAll(t, failureOf(t, func(r *recorder) { RunNamed(r, "F1", empty) }), "NewCheck of invariant mine", "returned no check")
 }
 
 // panicsWithoutWrites is violated by a run with a write, and panics in the runs without one that minimizing tries.
