@@ -83,7 +83,7 @@ var acceptanceResults = map[string]rightResult{
 	"early-failed-wait-hides-dead-mirror":  {exit: 1, want: "ends FAILED: .* not retried .last error: the source has deleted the topic"},
 	"early-skip-count-hides-later-skip": {exit: 1, want: `^\S+ Skipped by consumer r: 4 records [^:]*from=14`,
 		unwanted: `from=8.* Remedy`},
-	"early-state-hides-unaligned-count":    {exit: 1, want: "the mirror has not aligned its log yet"},
+	"early-state-hides-unaligned-count":    {command: withAllAdvice, exit: 1, want: "the mirror has not aligned its log yet"},
 	"early-zero-hides-hanging-transaction": {exit: 1, want: `"A/t-0" ends with a hanging transaction`},
 	"healthy-leader-hides-outage":          {exit: 1, want: endsUnwritable + `.* and .until isr west/orders-\*=3`},
 	"standby-state-hides-outage":           {exit: 1, want: endsUnwritable},

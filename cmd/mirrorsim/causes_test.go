@@ -93,7 +93,7 @@ func TestCausesFollowTheFacts(t *testing.T) {
 		"the producer stays": {"producer-moved-as-advised", []string{"pe west", "pe east"},
 			rightResult{exit: 1, want: "move this producer: write to west with a client that is declared on west"}},
 		"the group is synced": {"shadow-application", []string{" exclude-groups=app", ""},
-			rightResult{exit: 1, want: "No result .* east/sums and west/sums are separate topics", unwanted: "promote inputs"}},
+			rightResult{exit: 1, want: "east/sums, .* another topic of that name.* No result from app", unwanted: "promote inputs"}},
 
 		"production never left":    {"rollback-by-routing", []string{"produce pw", "produce pe east/orders-0 1\nproduce pw"}, noFailback},
 		"the source cannot mirror": {"rollback-by-routing", []string{"east brokers=1", "east brokers=1 unmodified"}, noFailback},

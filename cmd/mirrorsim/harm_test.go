@@ -21,7 +21,7 @@ func TestNoHintLimitsACheckOfLossToTheDefaultSchedule(t *testing.T) {
 		"an offset, in a run with loss": {name, []string{noLoss, logEnd}, withheld},
 		"an offset, in a run without": {name,
 			[]string{"stop orders in m", "expect leo west/orders-0=10\nuntil same-log east/orders west/orders\nstop orders in m"},
-			rightResult{command: verify, exit: 1, want: "or add on-schedule calm if it depends on timing"}},
+			rightResult{command: verify, exit: 1, want: "add on-schedule calm if it is meant to depend on timing"}},
 	})
 }
 

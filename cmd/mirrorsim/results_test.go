@@ -124,7 +124,7 @@ var rightResults = map[string]rightResult{
 
 	"dead-member-hides-group":      {exit: 1, want: neverGets("ship", 6)},
 	"group-dead-records-expire":    {exit: 1, want: neverGets("g", 5)},
-	"group-dies-with-its-site":     {exit: 1, want: "written to orders .* `leave cache-east on east` before the crash of east Topic"},
+	"group-dies-with-its-site":     {exit: 1, want: "added to orders;.* `leave cache-east on east` before the crash of east Topic"},
 	"reverse-mirror-before-writes": {exit: 1, want: neverGets("ship", 5)},
 	"reverse-mirror-hides-group":   {exit: 1, want: neverGets("ship", 5)},
 

@@ -20,7 +20,7 @@ const (
 var stopResults = map[string]rightResult{
 	"stop-never-finishes":           {exit: 1, want: stillReadOnly, unwanted: twoProblems},
 	"never-writable-after-the-stop": {exit: 1, want: acceptsNoWrites + ".* orders west 0 never ends ", unwanted: twoProblems},
-	"name-taken-on-the-standby":     {exit: 4, want: noTopicStopped, unwanted: twoProblems},
+	"name-taken-on-the-standby":     {exit: 1, want: "6 records of east/payments.*" + noTopicStopped},
 	"stop-stuck-production-line":    {exit: 1, want: "is still a read-only copy", unwanted: twoProblems},
 
 	"paused-before-the-sync":           {exit: 1, want: blamesThePause + "the stop.* billing 4 0 0 "},
@@ -143,7 +143,7 @@ func TestVariantsOfStopRunbooks(t *testing.T) {
 		"an unfinished stop without no-loss": {"stop-never-finishes", []string{end, ""}, unfinished},
 		"an outage without no-loss": {"never-writable-after-the-stop", []string{end, ""},
 			rightResult{exit: 1, want: acceptsNoWrites}},
-		"a pattern without no-loss": {"name-taken-on-the-standby", []string{end, ""}, rightResult{exit: 4, want: noTopicStopped}},
+		"a pattern without no-loss": {"name-taken-on-the-standby", []string{end, ""}, rightResult{exit: 1, want: noTopicStopped}},
 		"an unfinished stop of an uncovered topic": {"stop-never-finishes",
 			append([]string{"stop * in", "stop orders in"}, coverOther...), unfinished},
 		"an early state accepts nothing": {"stop-never-finishes",

@@ -41,10 +41,6 @@ func (c *Controller) validateConfigs(req *wire.IncrementalAlterConfigsRequest, t
 	}
 	var records []record.Metadata
 	var named [record.ConfigKeys]bool
-	var values [record.ConfigKeys]string // after the request
-	for _, config := range topic.Configs {
-		values[config.Key] = config.Value
-	}
 	var unclean, minISRChanged bool
 	for _, change := range req.Changes {
 		if change.Topic != t {
@@ -63,16 +59,13 @@ func (c *Controller) validateConfigs(req *wire.IncrementalAlterConfigsRequest, t
 		case change.Value == "":
 			v = record.ConfigValue{}
 		}
-		named[k], values[k] = true, v.Text
+		named[k] = true
 		if now, _ := topic.Config(k); now == v.Text {
 			continue
 		}
 		records = append(records, &record.TopicConfigRecord{Topic: t, Key: k, Value: v.Text, Mirror: req.Mirror})
 		unclean = unclean || k == record.UncleanElection && v.Text != "" && v.Number == 1
 		minISRChanged = minISRChanged || k == record.MinInsyncReplicas
-	}
-	if record.CompactionLagsConflict(func(k record.ConfigKey) string { return values[k] }) {
-		return nil, wire.InvalidConfig
 	}
 	return append(records, c.reconfigured(topic, unclean, minISRChanged)...), wire.OK
 }

@@ -44,7 +44,7 @@ func TestVerifyCalm(t *testing.T) {
 		want   string // in the problem of seed 0; "" for none
 	}{
 		{"marked", func(s string) string { return s }, ""},
-		{"not marked", unmarked, "it holds on the default schedule"},
+		{"not marked", unmarked, "the log of A/t-0 on a1 is 0-4@0"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			got := problems(t, "S4", c.change, 1)
