@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
@@ -48,10 +50,21 @@ func (m *unaskedMoves) noteStop(call typed.AdminCalled) {
 	l := m.run.Ledger()
 	for _, p := range timeline.PartitionsOf(l, call.Topic) {
 		pt := l.Seek(p)
-		if l.Desired(call.Cluster, p) == record.WantStopped && !pt.In[call.Cluster].Mirrored && pt.Loss.Authority != call.Cluster {
+		isStopped := l.Desired(call.Cluster, p) == record.WantStopped && !pt.In[call.Cluster].Mirrored
+		if isStopped && pt.Loss.Authority != call.Cluster && !isInDrill(pt, call.Cluster) {
 			m.restops = append(m.restops, restop{place{Cluster: call.Cluster, Partition: p}, call.Op})
 		}
 	}
+}
+
+// isInDrill reports whether the last promotion of cluster c was a drill. A second stop then asks for the real failover.
+func isInDrill(pt *ledger.Part, c id.Cluster) bool {
+	for _, f := range slices.Backward(pt.Loss.Failovers) {
+		if f.Destination == c {
+			return f.Undone
+		}
+	}
+	return false
 }
 
 // checkRestop warns of a stop that the brokers have accepted and ignored. The operator who sent it takes the cluster for promoted, so
