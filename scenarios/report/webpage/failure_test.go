@@ -105,7 +105,7 @@ func TestRunThatIsCutShort(t *testing.T) {
 	summary, _ := terminal(t, s, options(t, s, ""))
 	page, result := render(t, s, options(t, s, ""))
 	for _, text := range []string{summary, oneLine(html.UnescapeString(string(page)))} {
-		for _, want := range []string{"cut short at 1m28s", "9 steps had no response yet", "not copied again: 32",
+		for _, want := range []string{"cut short at 1m28s", "9 steps had no response yet", "not copied again: 2 ",
 			"15.484s b1 coordinator t-0 stores the last mirrored epoch (LME): epoch 12"} {
 			if !strings.Contains(text, want) {
 				t.Errorf("%q is missing from %.3000s", want, text)
