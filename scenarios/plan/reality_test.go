@@ -335,7 +335,28 @@ func dataOf(log *ledger.Shadow, below int64) (records []record.Record) {
 	return records
 }
 
+// countAbandoned counts the records that only a promoted cluster has, if the producers have gone back to its old source.
+func (real *reality) countAbandoned(i int) {
+	producersOn := 0
+	for _, s := range real.steps {
+		if s.act == "move-producers" {
+			producersOn = slices.Index([]string{"east", "west"}, s.target)
+		}
+	}
+	if !real.fenced[[2]int{producersOn, i}] {
+		return
+	}
+	kept := dataOf(real.log(producersOn, i), 1<<62)
+	for _, r := range dataOf(real.log(1-producersOn, i), 1<<62) {
+		if !slices.Contains(kept, r) {
+			real.lost[r] = true
+		}
+	}
+	real.counts["lost"] = int64(len(real.lost))
+}
+
 func (real *reality) countAtEnd(i int) {
+	real.countAbandoned(i)
 	loss := real.ledger.LossReport(real.partition(i))
 	real.counts["discarded"] += int64(len(loss.Discarded) + len(loss.Trimmed))
 	if position, ok := real.position[i]; ok && (real.active || real.moves > 0) && !real.groupEndsStopped() {
