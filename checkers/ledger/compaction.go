@@ -18,7 +18,8 @@ func (s *Shadow) Compact(base int64, left *record.Batch) {
 			s.Log, s.shared = slices.Clone(s.Log), false
 		}
 		before := s.Log[i]
-		s.Log[i].Now, s.Log[i].Removal = left, Removal{Cleaned: max(before.Cleaned, s.HighWatermark)}
+		stillCleaned := min(before.Cleaned, s.End) // what an earlier pass read may have been truncated
+		s.Log[i].Now, s.Log[i].Removal = left, Removal{Cleaned: max(stillCleaned, s.HighWatermark)}
 		if before.Cleaned > 0 {
 			s.Log[i].earlier = &before
 		}

@@ -191,6 +191,11 @@ func (gs *Groups) foldReaderRead(pt *Part, s *Shadow, member id.Node, read typed
 	if !recorded && !l.Was.Judgeable { // the log has changed since it responded, so nothing tells what the member got
 		g.delivery.Waive(log, read.From, read.To)
 	}
+	if response := l.Clients.add(member).read(pt.Slot, read.Cluster); s != nil && response.server == read.Broker {
+		for _, offset := range s.gapsRefilledSince(response.cuts, read.From, read.To) {
+			g.delivery.Waive(log, offset, offset+1)
+		}
+	}
 	g.delivery.ReadThrough(log, read.From, read.To)
 	if app := l.Records.Processor(member); app != nil {
 		app.ReadPast(pt.ID, supersededIn(pt, read, batches))

@@ -15,7 +15,7 @@ func (ls *Logs) foldRefilled(pt *Part, s *Shadow, e *event.Event) {
 	b := typed.AsRefilled(e).Batch
 	s.noteCorruption(typed.Corrupted{BaseOffset: b.Base}) // the refill replaces the copy on disk
 	if s.former.until != e.At {                           // the batches of one refill are restored at once
-		s.former = formerLog{s.Log, s.Start, e.At}
+		s.former = formerLog{s.Log, s.Start, e.At, s.Cuts}
 	}
 	from := s.Position(b.Base)
 	to := from
@@ -42,6 +42,23 @@ func (ls *Logs) foldRefilled(pt *Part, s *Shadow, e *event.Event) {
 		ls.refoldTransactions(s, from, e)
 	}
 	l.Histories.track(pt, l.Cluster(e.Node), e).restored(s, from)
+}
+
+// gapsRefilledSince returns the offsets in a range that were compaction gaps before the last refill, if the log had been cut that often
+// until then. A response from that time has those gaps.
+func (s *Shadow) gapsRefilledSince(cuts uint64, from, to int64) (offsets []int64) {
+	if s.former.until == 0 || s.former.cuts != cuts {
+		return nil
+	}
+	for i := range s.former.entries {
+		x := &s.former.entries[i]
+		for offset := max(from, x.Batch.Base); offset < to && offset <= x.Batch.Last; offset++ {
+			if !x.HoldsAt(offset) {
+				offsets = append(offsets, offset)
+			}
+		}
+	}
+	return offsets
 }
 
 // uncompacted returns b as it was before compaction, if some replica's events tell. Otherwise it returns b.

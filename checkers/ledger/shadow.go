@@ -74,6 +74,7 @@ type formerLog struct {
 	entries []Entry
 	start   int64
 	until   id.Duration
+	cuts    uint64 // Shadow.Cuts before the refill
 }
 
 // Entry is a batch of a shadow log. The sums run over the log up to and including the batch. Because the hash of a

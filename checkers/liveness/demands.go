@@ -313,7 +313,11 @@ func (v Judge) damageToLastStable(t Task) string {
 		return ""
 	}
 	open := &log.Open[0]
-	return v.ledger.Histories.DamageTo(at.Log(committed.ProducerState(open.Producer())), depend.Since(at.MirrorStates(), open.Index),
+	began := open.Index // a leader that has copied its log again got the batch later than its cluster did
+	if first := committed.FirstCommit(&t.Cp.History, committed.Producer(open.Producer())); first > 0 {
+		began = min(began, first)
+	}
+	return v.ledger.Histories.DamageTo(at.Log(committed.ProducerState(open.Producer())), depend.Since(at.MirrorStates(), began),
 		at.Producer(open.Producer()))
 }
 
