@@ -105,3 +105,19 @@ func TestTheRecopyLeavesOutWhatTheSourceHasCompacted(t *testing.T) {
 		"not compacted": {name, []string{" cleanup.policy=compact", ""}, copied("5 records")},
 	})
 }
+
+func TestTheMinimumCompactionLagCannotExceedTheMaximum(t *testing.T) {
+	const name, refusal = "compaction-lag-above-its-maximum", "expect error last=INVALID_CONFIG"
+	explained := func(exit int) rightResult {
+		return rightResult{exit: exit, want: "min.compaction.lag.ms must not exceed"}
+	}
+	checkEachVariant(t, countInputs, map[string]runbookVariant{
+		"as written": {name, nil, rightResult{}},
+		"the maximum is lowered": {name, []string{"max.compaction.lag.ms=3600000", "min.compaction.lag.ms=500",
+			"east min.compaction.lag.ms=86400000", "east max.compaction.lag.ms=499"}, rightResult{}},
+		"equal":      {name, []string{"86400000", "3600000", refusal, "expect error last=NONE"}, rightResult{}},
+		"unexpected": {name, []string{refusal, ""}, explained(1)},
+	})
+	onTopicLine := variantOf(t, countInputs+name, "=3600000", "=3600000 min.compaction.lag.ms=3600001")
+	explained(2).check(t, onTopicLine)
+}

@@ -20,15 +20,12 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 		{"chain-follows-two-truncations", 1,
 			[]string{"NEW exact-cut (needless recopy)", "truncated C/t-0 to offset 1 and removed offset 3"},
 			"at 91771ms elect B/t-0", "at 91771ms elect C/t-0"},
-		{"gap-refilled-behind-a-read", 1, []string{"NEW group-offset"}, "\ncompact B/t-0\n", "\n"},
-		{"key-written-after-its-removal", 1, []string{"NEW exact-cut"}, "at 163395ms produce p A/t-0 1", "wait 31s"},
 		{"gap-below-an-earlier-sources-start", 1, []string{"NEW loss-accounted", "exact-cut"}, "\ncompact A/t-1\n", "\n"},
-		{"stop-after-the-state-was-erased", 1, []string{"NEW consumer-progress"}, "fault empty-disk b0", "fault crash b0"},
 		{"session-shorter-than-a-slow-join", 1, []string{"NEW consumer-progress"}, "setting group-session=15s\n", ""},
 		{"late-isr-change-after-a-new-disk", 1, []string{"NEW kip-step", "VIOLATED durability"}, "fault empty-disk b1", "fault crash b1"},
 		{"commit-marker-expired-on-the-source", 1, []string{"NEW loss-accounted"}, "delete.retention.ms=2\n", "delete.retention.ms=86400000\n"},
 		{"deposed-leader-misses-a-deleted-marker", 1, []string{"NEW consumer-progress"}, "at 104380ms delete-records A/t-0\n", ""},
-		{"partitions-copy-configs-from-two-brokers", 1, []string{"NEW metadata-sync"}, "at 70s fault stale a0 for 5s\n", ""},
+		{"partitions-copy-configs-from-two-brokers", 0, []string{"KNOWN migration-sync-overtaken"}, "at 70s fault stale a0 for 5s\n", ""},
 		{"late-bump-during-a-stop", 1,
 			[]string{"NEW epoch-order", "its leader epoch cache has no entry for that offset"},
 			"choose net-hold 1032 #18=20", ""},
@@ -48,7 +45,9 @@ func TestVerifyPrintsTheWaitsThatALivenessPhaseAccepts(t *testing.T) {
 
 func TestRareSwarmRunsThatMustNotBeReported(t *testing.T) {
 	wantOutput(t, "run testdata/hardened/last-replica-without-elr.scn", 0, "Excused electable-complete (outside the fault model)")
+	wantOutput(t, "run testdata/hardened/stop-after-the-state-was-erased.scn", 0, "consumer-progress (outside the fault model)")
 	for _, name := range []string{
+		"gap-refilled-behind-a-read", "key-written-after-its-removal",
 		"unclean-election-after-a-deletion", "lme-of-a-shorter-log", "transaction-record-comes-back", "deposed-leader-mirrors-on",
 		"write-expires-in-flight", "newer-value-lost-after-a-failover", "state-read-after-a-power-loss",
 	} {

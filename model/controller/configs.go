@@ -41,6 +41,10 @@ func (c *Controller) validateConfigs(req *wire.IncrementalAlterConfigsRequest, t
 	}
 	var records []record.Metadata
 	var named [record.ConfigKeys]bool
+	var values [record.ConfigKeys]string // after the request
+	for _, config := range topic.Configs {
+		values[config.Key] = config.Value
+	}
 	var unclean, minISRChanged bool
 	for _, change := range req.Changes {
 		if change.Topic != t {
@@ -59,13 +63,16 @@ func (c *Controller) validateConfigs(req *wire.IncrementalAlterConfigsRequest, t
 		case change.Value == "":
 			v = record.ConfigValue{}
 		}
-		named[k] = true
+		named[k], values[k] = true, v.Text
 		if now, _ := topic.Config(k); now == v.Text {
 			continue
 		}
 		records = append(records, &record.TopicConfigRecord{Topic: t, Key: k, Value: v.Text, Mirror: req.Mirror})
 		unclean = unclean || k == record.UncleanElection && v.Text != "" && v.Number == 1
 		minISRChanged = minISRChanged || k == record.MinInsyncReplicas
+	}
+	if record.CompactionLagsConflict(func(k record.ConfigKey) string { return values[k] }) {
+		return nil, wire.InvalidConfig
 	}
 	return append(records, c.reconfigured(topic, unclean, minISRChanged)...), wire.OK
 }

@@ -62,7 +62,7 @@ func configForm(k record.ConfigKey, invalid string) string {
 	return form
 }
 
-// WhyInvalid says why a cluster answers the step with INVALID_CONFIG. It is "" if the name and the value are valid.
+// WhyInvalid says why a cluster answers the step with INVALID_CONFIG. It is "" if the step shows no reason.
 func (a *Config) WhyInvalid() string {
 	key, known := record.ParseConfigKey(a.Key)
 	if !known {
@@ -70,6 +70,9 @@ func (a *Config) WhyInvalid() string {
 	}
 	if _, valid := record.ParseConfig(key, a.Value); !valid && a.Value != "" {
 		return a.Key + " accepts " + configForm(key, a.Value)
+	}
+	if key.IsCompactionLag() {
+		return record.CompactionLagRule
 	}
 	return ""
 }

@@ -76,6 +76,9 @@ func (l *line) takeConfigs() (configs map[string]string) {
 			configs = map[string]string{}
 		}
 		configs[key.String()] = value.Text
+		if record.CompactionLagsConflict(func(k record.ConfigKey) string { return configs[k.String()] }) {
+			l.fail(word, record.CompactionLagRule)
+		}
 	}
 	l.words = options
 	return configs

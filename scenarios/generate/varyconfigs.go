@@ -53,6 +53,10 @@ func (p *varyPass) topicConfigs(t *format.Topic) map[string]string {
 	case !slices.Contains(faultModelConfigs, key):
 		configs[key.String()] = p.configValue(key)
 	}
+	// Kafka creates no topic whose compaction lags conflict. A config step can still ask for that.
+	if record.CompactionLagsConflict(func(k record.ConfigKey) string { return configs[k.String()] }) {
+		delete(configs, record.MinCompactionLagMs.String())
+	}
 	return configs
 }
 

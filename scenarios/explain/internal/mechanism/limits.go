@@ -100,6 +100,13 @@ var limits = []Limit{
 		evidence: all(shows(symptom.ForeignValue), (*scene).writesWhatItRead, (*scene).writeWasHeld, not((*scene).configWriteWasOvertaken)),
 	},
 	{
+		Name:       "compaction-lags-conflict",
+		Title:      "The destination refuses the source's configs, because one compaction lag conflicts with its own value of the other",
+		Harm:       "unavailable",
+		properties: []string{"metadata-sync", "reaches-desired", "lag-drains", "fault-isolation", "promoted-configs", "mirror-complete"},
+		evidence:   (*scene).syncConflictsWithOwnLag,
+	},
+	{
 		Name:       "migration-sync-overtaken",
 		Title:      "A delayed or stale response from an unmodified source restores older metadata",
 		Harm:       "bookkeeping",

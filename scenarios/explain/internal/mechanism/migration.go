@@ -62,17 +62,31 @@ func (s *scene) writesWhatItRead() bool {
 	if !found {
 		return false
 	}
-	var newest uint32
-	var faithful bool
+	var reads []sourceRead
 	for _, d := range request.earlier {
-		readAs, ok := d.reads(write)
+		correlation, ok := d.reads(write)
 		fromSource := d.to == request.from && s.clusterOf(d.from) != s.clusterOf(d.to)
-		precedes := readAs < request.correlation && d.at <= request.sent
-		if ok && fromSource && precedes && (readAs > newest || d.reports(write)) {
-			newest, faithful = readAs, d.reports(write)
+		if ok && fromSource && correlation < request.correlation && d.at <= request.sent {
+			reads = append(reads, sourceRead{d, correlation})
 		}
 	}
-	return faithful
+	return slices.ContainsFunc(reads, func(read sourceRead) bool {
+		return read.reports(write) && !slices.ContainsFunc(reads, read.isReplacedBy)
+	})
+}
+
+// sourceRead is a source broker's response to a sync.
+type sourceRead struct {
+	delivery
+	correlation uint32
+}
+
+// isReplacedBy reports whether a sync must prefer the later response. Partitions that align at once each ask their own source broker
+// for the configs, so neither of two such responses that are in flight together replaces the other.
+func (r sourceRead) isReplacedBy(later sourceRead) bool {
+	_, hasConfigs := r.body.(*wire.DescribeConfigsResponse)
+	concurrent := hasConfigs && r.from != later.from && r.at > later.sent
+	return later.correlation > r.correlation && !concurrent
 }
 
 // syncRequest is the request with which a sync has written a config or a group's offset.

@@ -77,6 +77,10 @@ var otherCausesOfLimits = map[string][]otherCause{
 		{rejoinsWithGap, "loss-accounted", "the cleaner removes a record that has no successor",
 			without(is(func(write typed.Appended) bool { return write.BaseOffset > 2 }))},
 	},
+	"compaction-lags-conflict": {
+		{"compaction-lags-conflict", "metadata-sync", "the controller refuses values that do not conflict",
+			withoutOn("B", kind(event.ConfigChanged))},
+	},
 	heldWrite: {
 		{heldWrite, "metadata-sync", "the broker sends an old value late",
 			everyMessage(func(_ *scene, d *delivery, _ *wire.IncrementalAlterConfigsRequest) { d.sent = d.at })},
