@@ -50,6 +50,8 @@ type client struct {
 	ended            uint64     // index of the event that told of its last transaction's end
 	admin            []OpResult // under way
 	reads            []readState
+	readsBySlot      slotIndex
+	recordsRead      int64           // data records, over all partitions and clusters
 	polled           []*record.Batch // what a consumer gets with its next ConsumerRead
 	Last             *OpResult       // the newest result, or nil; replaced, never changed in place
 }
@@ -59,7 +61,6 @@ type readState struct {
 	slot    int32
 	cluster id.Cluster
 	next    int64 // the position; -1 if it is not known
-	count   int64 // data records read
 	server  id.Node
 	offset  int64  // the fetch that was answered last
 	cuts    uint64 // how often the serving log had been cut then
@@ -87,12 +88,13 @@ func (cs *Clients) add(n id.Node) *client {
 }
 
 func (k *client) read(slot int32, c id.Cluster) *readState {
-	for i := range k.reads {
-		if k.reads[i].slot == slot && k.reads[i].cluster == c {
+	for i := range k.readsBySlot.of(slot) {
+		if k.reads[i].cluster == c {
 			return &k.reads[i]
 		}
 	}
 	k.reads = append(k.reads, readState{slot: slot, cluster: c, next: -1, server: id.None})
+	k.readsBySlot.add(slot)
 	return &k.reads[len(k.reads)-1]
 }
 
@@ -291,7 +293,7 @@ func (cs *Clients) foldConsumerRead(consumer id.Node, read typed.ConsumerRead) {
 	r.next = read.To
 	r.committed = read.ReadCommitted
 	if int(read.Broker) >= len(pt.Replicas) || pt.Replicas[read.Broker] == nil {
-		r.count += read.To - read.From
+		cs.add(consumer).recordsRead += read.To - read.From
 		return
 	}
 	s := pt.Replicas[read.Broker]
@@ -312,7 +314,7 @@ func (cs *Clients) foldConsumerRead(consumer id.Node, read typed.ConsumerRead) {
 	for _, b := range batches {
 		for n := range b.Records {
 			if b.OffsetOf(n) >= read.From {
-				r.count++
+				cs.add(consumer).recordsRead++
 			}
 		}
 	}
@@ -358,8 +360,8 @@ func (cs *Clients) Readers(pt *Part, c id.Cluster, yield func(consumer id.Node, 
 		if k == nil || cs.ledger.Metadata.Nodes[n].Down {
 			continue
 		}
-		for i := range k.reads {
-			if r := &k.reads[i]; r.slot == pt.Slot && r.cluster == c && !r.given && !r.left {
+		for i := range k.readsBySlot.of(pt.Slot) {
+			if r := &k.reads[i]; r.cluster == c && !r.given && !r.left {
 				yield(id.Node(n), r.next, r.committed)
 			}
 		}
@@ -373,18 +375,12 @@ func (cs *Clients) foldClientCrashed(n id.Node) {
 	}
 }
 
-// ReadTo is the number of data records of p that the client has read on cluster c; a record read twice counts twice.
-func (cs *Clients) ReadTo(client id.Node, c id.Cluster, p id.Partition) int64 {
-	pt := cs.ledger.Seek(p)
-	if pt == nil || int(client) >= len(cs.ByNode) || cs.ByNode[client] == nil {
+// RecordsRead returns how many data records a consumer has read, over all partitions and clusters.
+func (cs *Clients) RecordsRead(consumer id.Node) int64 {
+	if int(consumer) >= len(cs.ByNode) || cs.ByNode[consumer] == nil {
 		return 0
 	}
-	for _, r := range cs.ByNode[client].reads {
-		if r.slot == pt.Slot && r.cluster == c {
-			return r.count
-		}
-	}
-	return 0
+	return cs.ByNode[consumer].recordsRead
 }
 
 // Busy returns the first client that has a request in flight.

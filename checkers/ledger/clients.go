@@ -24,6 +24,7 @@ func (cs *Clients) unshare() {
 		if k != nil {
 			u := *k
 			u.admin, u.reads = slices.Clone(k.admin), slices.Clone(k.reads)
+			u.readsBySlot = k.readsBySlot.clone()
 			u.polled = slices.Clip(k.polled)
 			cs.ByNode[n] = &u
 		}
@@ -49,9 +50,9 @@ func (k *client) appendState(l *Ledger, dst []byte) []byte {
 		dst = Words(dst, uint64(r.Op), uint64(r.waits), uint64(r.Code))
 	}
 	for _, r := range k.reads {
-		dst = Words(dst, uint64(l.Parts[r.slot].ID.Word()), uint64(r.cluster), uint64(r.next), uint64(r.count),
+		dst = Words(dst, uint64(l.Parts[r.slot].ID.Word()), uint64(r.cluster), uint64(r.next),
 			uint64(r.server), uint64(r.offset), uint64(r.high), uint64(r.stable), uint64(id.Bit(r.committed)|id.Bit(r.given)<<1|id.Bit(r.left)<<2))
 		dst = append(dst, id.Bit(l.Parts[r.slot].cutSince(r.server, r.cuts)))
 	}
-	return Words(dst, uint64(len(k.admin)), uint64(len(k.reads)))
+	return Words(dst, uint64(len(k.admin)), uint64(len(k.reads)), uint64(k.recordsRead))
 }

@@ -75,6 +75,7 @@ func (gs *Groups) foldOffsetCommitted(coordinator id.Node, commit typed.OffsetCo
 	x := gs.Committed(commit.Group, c, slot)
 	if x == nil {
 		gs.commits = append(gs.commits, GroupCommit{cluster: c, group: commit.Group, slot: slot, Lowest: math.MaxInt64})
+		gs.commitsBySlot.add(slot)
 		x = &gs.commits[len(gs.commits)-1]
 	}
 	x.offset, x.epoch = commit.Offset, commit.Epoch
@@ -105,8 +106,8 @@ func isDeposedGroupCoordinator(l *Ledger, broker id.Node) bool {
 
 // Committed looks up a group's committed offset.
 func (gs *Groups) Committed(group id.Node, c id.Cluster, slot int32) *GroupCommit {
-	for i := range gs.commits {
-		if x := &gs.commits[i]; x.slot == slot && x.group == group && x.cluster == c {
+	for i := range gs.commitsBySlot.of(slot) {
+		if x := &gs.commits[i]; x.group == group && x.cluster == c {
 			return x
 		}
 	}

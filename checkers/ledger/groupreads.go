@@ -50,20 +50,24 @@ type MissedRecord struct {
 
 // addGroup returns what a group has read of the partition in a slot. It creates an entry that is missing.
 func (gs *Groups) addGroup(group id.Node, slot int32) *GroupReads {
-	for i := range gs.reads {
-		if g := &gs.reads[i]; g.group == group && g.slot == slot {
+	for i := range gs.readsBySlot.of(slot) {
+		if g := &gs.reads[i]; g.group == group {
 			return g
 		}
 	}
 	gs.reads = append(gs.reads, GroupReads{group: group, slot: slot, began: gs.ledger.LastEvent})
+	gs.readsBySlot.add(slot)
 	return &gs.reads[len(gs.reads)-1]
 }
 
 // groupsOf yields the groups that have an entry for pt.
 func (gs *Groups) groupsOf(pt *Part) iter.Seq[*GroupReads] {
 	return func(yield func(*GroupReads) bool) {
-		for i := range gs.reads {
-			if g := &gs.reads[i]; pt != nil && g.slot == pt.Slot && !yield(g) {
+		if pt == nil {
+			return
+		}
+		for i := range gs.readsBySlot.of(pt.Slot) {
+			if !yield(&gs.reads[i]) {
 				return
 			}
 		}

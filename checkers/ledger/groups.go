@@ -11,10 +11,13 @@ type Groups struct {
 
 	reads   []GroupReads  // in the order in which they first read
 	commits []GroupCommit // committed offsets, in the order in which they were first committed
+
+	readsBySlot, commitsBySlot slotIndex
 }
 
 // unshare completes a copy of gs.
 func (gs *Groups) unshare() {
+	gs.readsBySlot, gs.commitsBySlot = gs.readsBySlot.clone(), gs.commitsBySlot.clone()
 	gs.commits = slices.Clone(gs.commits)
 	gs.reads = slices.Clone(gs.reads)
 	for i := range gs.reads {

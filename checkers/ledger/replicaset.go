@@ -35,7 +35,7 @@ func (r replicaSet) fetchingInTime(leader id.Node) id.Set {
 	l, set := r.ledger, r.inSyncWith(leader)
 	for n := range id.Node(len(r.pt.Replicas)) {
 		isFollower := func(peer id.Node) bool { return peer == n }
-		if timeout := l.Topology.RequestTimeout; timeout > 0 && outage.Slowness(l.Outages, leader, isFollower, l.Now) >= timeout {
+		if timeout := l.Topology.RequestTimeout; timeout > 0 && set.Has(n) && outage.Slowness(l.Outages, leader, isFollower, l.Now) >= timeout {
 			set = set.Without(n)
 		}
 	}

@@ -80,7 +80,8 @@ var fieldRules = []rule{
 		Ledger.Change Logs.Report nodeState.States client.polled Reporter.unlocated row.last
 		factReader.appended factReader.accepted factReader.committed factReader.responded`},
 	{omitted, "it only saves work or memory", `
-		Ledger.last Topic.shared Shadow.shared factReader.shared newestLeader.confirmed receipts.widest member.checked member.checkedTo`},
+		Ledger.last Topic.shared Shadow.shared factReader.shared newestLeader.confirmed receipts.widest member.checked member.checkedTo
+		Groups.readsBySlot Groups.commitsBySlot client.readsBySlot`},
 	{omitted, "a number in the order of first sight, which only has to be unique or the newest", `
 		Part.Slot Mirrors.entries Production.moment`},
 	{omitted, "it only pairs a response with its request", `

@@ -24,7 +24,7 @@ func TestQueriesAfterF1(t *testing.T) {
 	lag, heard := l.Lag(ClusterA, T0)
 	_, heardB := l.Lag(ClusterB, T0)
 	got := []any{leader, epoch, l.ISR(ClusterB, T0), l.State(ClusterA, T0), l.State(ClusterB, T0), l.Desired(ClusterA, T0),
-		l.Writable(ClusterB, T0), position, offset, known, lag, heard, heardB, l.Clients.ReadTo(R1, ClusterB, T0), pendingOps(l, P1),
+		l.Writable(ClusterB, T0), position, offset, known, lag, heard, heardB, l.Clients.RecordsRead(R1), pendingOps(l, P1),
 		len(l.LossReport(T0).Discarded), l.Lost(ClusterA, T0), len(l.LossReport(T0).CutByStop), l.Logs.LastStable(B0, T0), l.Partitions()}
 	want := []any{B0, int32(1), id.SetOf(B0, B1), record.Mirroring, record.Stopped, record.WantMirroring,
 		true, int32(0), int64(3), true, int64(0), true, false, int64(4), 0,
@@ -56,9 +56,8 @@ func TestNothingIsKnownOfWhatTheHistoryHasNotNamed(t *testing.T) {
 	if _, known := l.Lag(ClusterB, other); known || l.Log(A0, other) != nil || l.State(ClusterA, other) != record.Unknown {
 		t.Error("lag, log or state of an unknown partition")
 	}
-	if l.LossReport(other).Decided || len(l.LossReports()) > 0 || l.Logs.LastStable(A0, other) != 0 ||
-		l.Clients.ReadTo(R1, ClusterA, other) != 0 {
-		t.Error("losses, last stable offset or reads of an unknown partition")
+	if l.LossReport(other).Decided || len(l.LossReports()) > 0 || l.Logs.LastStable(A0, other) != 0 {
+		t.Error("losses or last stable offset of an unknown partition")
 	}
 }
 
