@@ -42,13 +42,35 @@ func (s *Service) watchOutages(l *ledger.Ledger, e *event.Event) {
 	case event.ConfigChanged:
 		s.measureTopic(l, typed.AsConfigChanged(e).Topic)
 	case event.LinkSet:
-		if l.Cluster(e.Node) == l.Cluster(typed.AsLinkSet(e).To) {
-			s.measureAll(l)
+		if to := typed.AsLinkSet(e).To; l.Cluster(e.Node) == l.Cluster(to) {
+			s.measureDependents(l, e.Node, to)
 		}
 	case event.ProductionNamed:
 		s.noteNamed(l, l.Cluster(e.Node), typed.AsProductionNamed(e).Topic)
-	case event.Started, event.Crashed, event.NodeSet, event.ControllerElected:
+	case event.Started, event.Crashed, event.NodeSet:
+		s.measureDependents(l, e.Node)
+	case event.ControllerElected:
 		s.measureAll(l)
+	}
+}
+
+// measureDependents measures the partitions whose writes can depend on every one of some nodes. A partition depends on its replicas, its
+// controllers and its metadata log, and on no client.
+func (s *Service) measureDependents(l *ledger.Ledger, nodes ...id.Node) {
+	var brokers id.Set
+	c := l.Cluster(nodes[0])
+	for _, n := range nodes {
+		switch {
+		case slices.Contains(s.run.Layout().BrokersOf(c), n):
+			brokers = brokers.With(n)
+		case s.run.Layout().Client(l.Name(n)) != nil:
+			return
+		}
+	}
+	for _, pt := range l.Parts {
+		if brokers&^pt.In[c].Assigned == 0 {
+			s.measure(l, pt)
+		}
 	}
 }
 
