@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/diagnose/warnings"
@@ -109,12 +110,13 @@ func (c *inquiry) suspectsOf(ctx context.Context, r *diagnose.Diagnosis) (suspec
 	for _, p := range r.Problems() {
 		suspects = appendNew(suspects, c.occurred(ctx, config, p).flawsOf(config)...)
 	}
-	if len(r.Failures) > 0 && c.err == nil {
+	atRest, _ := liveness.Quiet(r.Ledger)
+	if len(r.Failures) > 0 && c.err == nil && (!atRest || mechanism.MayObstruct(c.scenario, r.Result)) {
 		var blocking mechanisms
 		blocking, c.err = mechanism.Obstructing(c.scenario, c.optionsFor(ctx, config))
 		suspects = appendNew(suspects, blocking.flawsOf(config)...)
 	}
-	if firstUnfinished(r) >= 0 && len(c.fixOfFirstFailure(ctx, suspects, r)) == 0 {
+	if firstUnfinished(r) >= 0 && !atRest && len(c.fixOfFirstFailure(ctx, suspects, r)) == 0 {
 		suspects = appendNew(suspects, c.suspectsBehindWait(ctx, r)...)
 	}
 	return suspects

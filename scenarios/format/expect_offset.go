@@ -55,7 +55,7 @@ func (e OffsetIs) AppendText(dst []byte) []byte {
 
 // Check compares the offset.
 func (e OffsetIs) Check(v View) error {
-	log, ok := v.Log(e.TP)
+	log, ok := logOffsets(v, e.TP)
 	if !ok {
 		return unknownLog(e.TP)
 	}

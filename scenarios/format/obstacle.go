@@ -3,13 +3,13 @@ package format
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 )
 
 // partitionError is the failure of an expectation about a whole topic in one of its partitions.
 type partitionError struct {
 	whole everyPartition
-	part  Expectation
 	tp    TP
 	err   error
 }
@@ -30,24 +30,91 @@ func (e *partitionError) Partition() TP { return e.tp }
 
 func (e *partitionError) Unwrap() error { return e.err }
 
-// Obstacle finds a partition that keeps a condition about whole topics from being met. It returns a test that looks at that partition
-// alone: while the test is true, the condition is false. The result is nil if there is no such partition.
-func Obstacle(c Condition, v View) (remains func(View) bool) {
+// Obstacle is a cheap proof that a condition is false: one partition that does not meet it. Called with a later view of the run, it
+// returns the obstacle that holds then, or nil if it knows of none. Only the condition itself says that it is met.
+type Obstacle func(View) Obstacle
+
+// logsView is the optional part of a View that spares a wait from reading whole logs.
+type logsView interface {
+	// LogOffsets is Log without the batches.
+	LogOffsets(tp TP) (l Log, ok bool)
+	// Changes counts the events so far, except fetches.
+	Changes() uint64
+}
+
+// logOffsets returns a log that may lack its batches.
+func logOffsets(v View, tp TP) (Log, bool) {
+	if view, ok := v.(logsView); ok {
+		return view.LogOffsets(tp)
+	}
+	return v.Log(tp)
+}
+
+// FindObstacle returns the obstacle to a condition about logs or whole topics, or nil.
+func FindObstacle(c Condition, v View) Obstacle {
 	becomes, ok := c.(Becomes)
-	if _, whole := becomes.Expectation.(everyPartition); !ok || !whole {
+	if !ok {
 		return nil
 	}
-	var failure *partitionError
-	if !errors.As(forWait(becomes.Expectation).Check(v), &failure) {
-		return nil
-	}
-	topics := partitionsIn(failure.whole.Expectation)
-	return func(v View) bool {
-		view, ok := v.(partitionsView)
-		if !ok || failure.tp.Partition >= partitionsAcross(view, topics, failure.tp.Topic) { // the topic was deleted
-			return false
+	switch e := forWait(becomes.Expectation).(type) {
+	case equivalentLogs:
+		return firstObstacle(v, []partitionTest{{part: e}})
+	case everyPartition:
+		var tests []partitionTest
+		wholes := partitionsIn(e.Expectation)
+		for tp, part := range eachPartition(e.Expectation, v) {
+			tests = append(tests, partitionTest{part, tp, wholes})
 		}
-		err := failure.part.Check(v)
-		return err != nil && !errors.Is(err, errEmptyLogs)
+		return firstObstacle(v, tests)
 	}
+	return nil
+}
+
+// partitionTest is the part of a condition that concerns one partition.
+type partitionTest struct {
+	part   Expectation
+	tp     TP
+	wholes []TP // the whole topics that the condition names; nil if it names the partition
+}
+
+// firstObstacle returns the first test that fails. Once that passes, the obstacle goes on with the later tests, so a wait reads each
+// partition about once.
+func firstObstacle(v View, tests []partitionTest) Obstacle {
+	i := slices.IndexFunc(tests, func(t partitionTest) bool { return t.fails(v) })
+	if i < 0 {
+		return nil
+	}
+	var obstacle Obstacle
+	_, comparesLogs := tests[i].part.(equivalentLogs)
+	found := changesOf(v)
+	obstacle = func(v View) Obstacle {
+		if comparesLogs && found > 0 && changesOf(v) == found {
+			return obstacle
+		}
+		return firstObstacle(v, tests[i:])
+	}
+	return obstacle
+}
+
+// changesOf returns 0 if the view does not count changes.
+func changesOf(v View) uint64 {
+	if view, ok := v.(logsView); ok {
+		return view.Changes()
+	}
+	return 0
+}
+
+func (t partitionTest) fails(v View) bool {
+	if view, ok := v.(partitionsView); ok && t.wholes != nil && t.tp.Partition >= partitionsAcross(view, t.wholes, t.tp.Topic) {
+		return false // the topic was deleted
+	}
+	if logs, ok := t.part.(equivalentLogs); ok {
+		a, foundA := logOffsets(v, logs.A)
+		b, foundB := logOffsets(v, logs.B)
+		if !foundA || !foundB || a.End != b.End {
+			return true
+		}
+	}
+	err := t.part.Check(v)
+	return err != nil && !errors.Is(err, errEmptyLogs)
 }

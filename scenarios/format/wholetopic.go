@@ -108,7 +108,7 @@ func (e everyPartition) Check(v View) error {
 		case err == nil:
 			verdict = nil
 		case !errors.Is(err, errEmptyLogs):
-			return &partitionError{whole: e, part: x, tp: tp, err: err}
+			return &partitionError{whole: e, tp: tp, err: err}
 		case verdict != nil:
 			verdict = errEmptyLogs
 		}

@@ -25,21 +25,39 @@ var _ format.View = view{}
 
 // Log is the log of the replica on tp's node, or of the present leader.
 func (v view) Log(tp format.TP) (format.Log, bool) {
+	log, s := v.replica(tp)
+	if s != nil {
+		log.Batches = s.Batches()
+	}
+	return log, s != nil
+}
+
+// LogOffsets is Log without the batches.
+func (v view) LogOffsets(tp format.TP) (format.Log, bool) {
+	log, s := v.replica(tp)
+	return log, s != nil
+}
+
+// replica returns the offsets of a log, and the ledger's copy of it or nil.
+func (v view) replica(tp format.TP) (format.Log, *ledger.Shadow) {
 	c, p := v.partition(tp)
 	n, _ := v.Ledger().Leader(c, p)
 	if tp.Node != "" {
 		n = v.Node[tp.Node]
 	}
 	if n == id.None {
-		return format.Log{}, false
+		return format.Log{}, nil
 	}
 	s := v.Ledger().Log(n, p)
 	if s == nil {
-		return format.Log{}, false
+		return format.Log{}, nil
 	}
 	return format.Log{Node: v.Names.Node(n), Start: s.Start, End: s.End, HighWatermark: s.HighWatermark,
-		LastStable: v.Ledger().Logs.LastStable(n, p), Batches: s.Batches()}, true
+		LastStable: v.Ledger().Logs.LastStable(n, p)}, s
 }
+
+// Changes counts the events so far, except fetches.
+func (v view) Changes() uint64 { return v.watch().changes }
 
 // EpochCache implements format.EpochCacheView.
 func (v view) EpochCache(broker string, tp format.TP) []disk.Epoch {
@@ -118,15 +136,7 @@ func (v view) ISR(tp format.TP) (int, bool) {
 }
 
 // Read is the number of records that a consumer has read.
-func (v view) Read(client string) int64 {
-	var n int64
-	for _, p := range v.Ledger().Partitions() {
-		for c := range v.Names.Clusters {
-			n += v.Ledger().Clients.ReadTo(v.Node[client], id.Cluster(c), p)
-		}
-	}
-	return n
-}
+func (v view) Read(client string) int64 { return v.Ledger().Clients.RecordsRead(v.Node[client]) }
 
 // Listed is the number of records or transactions under a heading of the loss report.
 func (v view) Listed(h format.Heading, tp format.TP) int64 {

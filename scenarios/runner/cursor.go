@@ -72,6 +72,11 @@ func (c *cursor) endsAtKnownTime() bool {
 	return c.Phase == awaited || c.Phase == UnderWay && waits
 }
 
+// hasWaited reports whether an until step has been under way for that long.
+func (c *cursor) hasWaited(d, now id.Duration) bool {
+	return c.awaitedCondition() != nil && now-(c.Limit-c.wait.limit) >= d
+}
+
 // awaitedCondition returns the condition of the until step that is under way, or nil.
 func (c *cursor) awaitedCondition() format.Condition {
 	if c.Phase != UnderWay {

@@ -39,9 +39,10 @@ func (r *Execution) NextOwn() id.Duration { return min(r.Faults.next(r.At.Limit)
 func (r *Execution) SetNetwork(net sim.Network) { r.pacer.replaceNetwork(net) }
 
 // elapseInWait is Elapse within the current wait. If that ends at a known time, the next step finds every fetch where it would have been.
-// Otherwise it may find one parked that would have been in flight, so only polls with a short round trip are skipped.
+// Otherwise it may find one parked that would have been in flight. That matters most just after a step, so at first only polls with a
+// short round trip are skipped.
 func (r *Execution) elapseInWait() bool {
-	if r.At.endsAtKnownTime() {
+	if r.At.endsAtKnownTime() || r.At.hasWaited(exactWait, r.World.Now()) {
 		return r.elapseSkippingPolls(clock.Never)
 	}
 	return r.elapseSkippingPolls(shortTrip)

@@ -17,6 +17,9 @@ const largeScenario = 32
 // shortTrip covers a round trip within one cluster, at the default latency.
 const shortTrip = 5 * id.Millisecond
 
+// exactWait is the time at the start of an until step in which no poll between clusters is skipped.
+const exactWait = 10 * id.Second
+
 // pacer decides how time passes in a run: when the network is noisy, which idle time and polls are skipped, and when retention is checked.
 // Its clock reads events, so that is kept in the watch.
 type pacer struct {

@@ -26,8 +26,8 @@ type done struct {
 	orGoOn bool // one that has not completed by then is no failure
 	atRest bool // the run need not go on behind it
 
-	recheckAt uint64                 // the condition is known to be false while the history has fewer events
-	obstacle  func(format.View) bool // the condition is known to be false while this is true; may be nil
+	recheckAt uint64          // the condition is known to be false while the history has fewer events
+	obstacle  format.Obstacle // why the condition was false when it was last evaluated; may be nil
 }
 
 var (
@@ -55,12 +55,14 @@ func (d *done) evaluate(v view) bool {
 	if d.holds != nil {
 		return d.holds(v)
 	}
-	if d.obstacle != nil && d.obstacle(v) {
-		return false
+	if d.obstacle != nil {
+		if d.obstacle = d.obstacle(v); d.obstacle != nil {
+			return false
+		}
 	}
 	_, met := d.met(v)
 	if !met {
-		d.obstacle = format.Obstacle(d.cond, v)
+		d.obstacle = format.FindObstacle(d.cond, v)
 	}
 	return met
 }
@@ -70,6 +72,8 @@ func predicate(c format.Condition) func(view) bool {
 	switch c := c.(type) {
 	case format.StateIs:
 		return func(v view) bool { return v.State(c.TP) == c.State }
+	case format.ReadIs:
+		return func(v view) bool { return v.Read(c.Client) >= c.N }
 	case format.Quiet:
 		return view.isQuiet
 	case format.LagIs:

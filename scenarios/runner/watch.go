@@ -41,8 +41,9 @@ type watch struct {
 	filters layout.GroupFilters
 	holders atomic.Int32 // how many worlds share it at most; 0: it is one world's alone
 
-	led    bool    // a mirrored partition has entered a state, so its leader has run
-	breach *breach // nil unless a leader under test has ended the run
+	changes uint64  // the events so far, except fetches
+	led     bool    // a mirrored partition has entered a state, so its leader has run
+	breach  *breach // nil unless a leader under test has ended the run
 
 	invariants []*invariantRun // not cloned
 }
@@ -62,6 +63,9 @@ func (w *watch) Observe(e *event.Event) {
 		w.cost.Observe(w.suite.Ledger(), e)
 	} else if e.Kind == event.PointReached {
 		w.reach.Node = e.Node // who is there
+	}
+	if e.Kind != event.FetchAnswered && e.Kind != event.MirrorFetched {
+		w.changes++
 	}
 	w.note(e)
 	w.clock.Observe(w.layout, e)
@@ -123,6 +127,7 @@ func (w *watch) Clone() sim.Monitor {
 		cues:    w.cues,
 		topics:  slices.Clone(w.topics),
 		layout:  w.layout,
+		changes: w.changes,
 		led:     w.led,
 		breach:  w.breach,
 		filters: w.filters,

@@ -1,10 +1,24 @@
 package mechanism
 
 import (
+	"slices"
+
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
+
+// MayObstruct reports whether r, a run of s, had a trigger of a finding of [Obstructing]: a fault, a change of leaders or a refused request.
+func MayObstruct(s *format.Scenario, r *runner.Result) bool {
+	triggers := func(due format.Due) bool {
+		switch due.Step.Do.(type) {
+		case *format.Fault, *format.Elect, *format.Reassign, *format.DeleteTopics:
+			return true
+		}
+		return false
+	}
+	return len(r.Deviations)+len(r.Refused) > 0 || slices.ContainsFunc(s.Unroll()[1:], triggers)
+}
 
 // Obstructing repeats a run, and returns the names of the findings whose mechanism can fail its statements without violating a property.
 func Obstructing(s *format.Scenario, o runner.Options) (findings []string, err error) {
