@@ -12,6 +12,7 @@ import (
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/report"
+	"mirrorsim/scenarios/report/webpage"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
 )
@@ -31,6 +32,7 @@ type judgedSource struct {
 	advice     *explain.Verdict                   // nil unless its report begins with its problems
 	findings   map[*verdict.Run][]explain.Finding // behind the violations that the advice does not cover
 	inspection *report.Inspection                 // nil without --trace and --at
+	recorder   *webpage.Recorder                  // nil without --report
 	accepting  *verdict.Acceptance
 }
 
@@ -102,7 +104,12 @@ func (f *runFlags) play(ctx context.Context, j *judgedSource, out, diag io.Write
 	j.head, j.replay = f.head(out, j, &o), &runner.Replay{}
 	if j.decision != nil && !f.needsListeners(j) {
 		j.played, j.printer.Brief = j.Result.Without(policy.Withdrawn), true
-		return nil
+		if f.reportTo == "" {
+			return nil
+		}
+	}
+	if f.reportTo != "" {
+		j.recorder = webpage.Attach(&o)
 	}
 	putHistory, dropHistory, err := f.takeDown(j.Command, &o)
 	if err != nil {

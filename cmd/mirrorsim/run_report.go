@@ -11,7 +11,7 @@ import (
 	"mirrorsim/sim/choice"
 )
 
-// writeReport writes the page of --report, if one is asked for, by repeating the described run.
+// writeReport writes the page of --report, if one is asked for.
 func (f *runFlags) writeReport(ctx context.Context, x *judgedSource, diag io.Writer) error {
 	if f.reportTo == "" {
 		return nil
@@ -25,15 +25,13 @@ func (f *runFlags) writeReport(ctx context.Context, x *judgedSource, diag io.Wri
 	} else {
 		s.Schedule = x.Steps.Schedule
 	}
-	again, err := webpage.RunExplained(ctx, &page, s, x.design, o, x.policy(), x.Command)
+	err := x.recorder.Write(ctx, &page, webpage.Subject{Scenario: s, Design: x.design, Options: o, Command: x.Command}, r)
 	switch {
 	case ctx.Err() != nil:
 		fmt.Fprintf(diag, "mirrorsim: interrupted; %s is not written\n", f.reportTo)
 		return status(exitUnknown)
 	case err != nil:
 		return err
-	case again.Hash != r.Hash:
-		panic("the run for --report differs from the run that was checked")
 	}
 	if err := replace(f.reportTo, page.String()); err != nil {
 		return err

@@ -366,10 +366,21 @@ func (b *Broker) Waits(yield func(string) bool) {
 		return
 	}
 	for _, r := range b.replicas {
-		if !r.Waits(name(r.ID()), yield) {
-			return
+		for _, what := range r.Waits() {
+			if !yield(name(r.ID()) + ": " + what) {
+				return
+			}
 		}
 	}
+}
+
+// WaitsOf returns the part of [Broker.Waits] that concerns replica r, without the partition's name.
+func (b *Broker) WaitsOf(r *replica.Replica) []string {
+	own := *b // forks share b, and env writes to it
+	if what := b.mirror.WaitOf(r.ID(), own.env(nil)); what != "" {
+		return append([]string{what}, r.Waits()...)
+	}
+	return r.Waits()
 }
 
 // receive passes a message to the part that it concerns.

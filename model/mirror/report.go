@@ -13,12 +13,27 @@ import (
 // Waits says what each unfinished partition waits for.
 func (m *Manager) Waits(name func(id.Partition) string, env *replica.Env, yield func(string) bool) bool {
 	for _, p := range m.partitions {
-		l := leader{p, env, m}
-		if what := l.Waits(); what != "" && !yield(fmt.Sprintf("%s in %s: %s", name(p.id), l.stateName(p.state), what)) {
+		if what := (leader{p, env, m}).stateAndWait(); what != "" && !yield(name(p.id)+" "+what) {
 			return false
 		}
 	}
 	return m.hosts.Waits(name, m.hostEnv(env), yield)
+}
+
+// WaitOf says what one partition waits for, as in "in STOPPING: ...". It returns "" if the partition does not wait.
+func (m *Manager) WaitOf(x id.Partition, env *replica.Env) string {
+	if p := m.find(x); p != nil {
+		return leader{p, env, m}.stateAndWait()
+	}
+	return m.hosts.WaitOf(x, m.hostEnv(env))
+}
+
+func (l leader) stateAndWait() string {
+	what := l.Waits()
+	if what == "" {
+		return ""
+	}
+	return "in " + l.stateName(l.state) + ": " + what
 }
 
 func (l leader) stateName(s record.State) string {

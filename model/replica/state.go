@@ -48,14 +48,12 @@ func (r *Replica) AppendState(dst []byte) []byte {
 }
 
 // Waits says in words what waits on this replica.
-func (r *Replica) Waits(name string, yield func(string) bool) bool {
+func (r *Replica) Waits() (list []string) {
 	for _, w := range r.waiters {
-		if !yield(fmt.Sprintf("%s: the batch at %d waits for the high watermark (%d) to pass it", name, w.Base, r.Log.HighWatermark())) {
-			return false
-		}
+		list = append(list, fmt.Sprintf("the batch at %d waits for the high watermark (%d) to pass it", w.Base, r.Log.HighWatermark()))
 	}
-	if r.pending != 0 && !yield(name+": an ISR change waits for the controller") {
-		return false
+	if r.pending != 0 {
+		list = append(list, "an ISR change waits for the controller")
 	}
-	return true
+	return list
 }

@@ -129,8 +129,14 @@ func (r *SweepReport) page(ctx context.Context, f *SweepFailure, scenarioFile st
 	if f.Reproduce == "" {
 		command = fmt.Sprint("in Go, with seed ", seed)
 	}
+	subject := webpage.Subject{Scenario: s, Design: design, Options: o, Command: command}
+	recorder := webpage.Attach(&o)
+	ran, err := diagnose.Policy{}.Run(s, o)
+	if err != nil || ran.Stopped {
+		return "", err
+	}
 	var b strings.Builder
-	_, err = webpage.RunExplained(ctx, &b, s, design, o, diagnose.Policy{}, command)
+	err = recorder.Write(ctx, &b, subject, ran)
 	return b.String(), err
 }
 

@@ -30,6 +30,7 @@ type Feed struct {
 	intents  *intents
 	faulty   map[[2]id.Node]bool // the links that are down or slow
 	aborting map[id.Node]bool    // the producers that have asked to abort their transaction
+	line     Line                // the one that is being emitted
 	links    Line                // not emitted yet
 	fetcher  event.Event         // the latest MirrorFetched or Truncated
 }
@@ -47,7 +48,8 @@ func (f *Feed) Add(l *checkers.Ledger, e *event.Event) {
 		return
 	}
 	f.Flush()
-	line := Line{Event: *e, Role: role(l, e), Intent: f.intents.observe(l, e)}
+	line := &f.line
+	*line = Line{Event: *e, Role: role(l, e), Intent: f.intents.observe(l, e)}
 	switch e.Kind {
 	case event.TransactionCalled:
 		f.aborting[e.Node] = !typed.AsTransactionCalled(e).Commit
@@ -67,7 +69,7 @@ func (f *Feed) Add(l *checkers.Ledger, e *event.Event) {
 		}
 	}
 	if !f.idle.Pass(e) {
-		f.emit(&line)
+		f.emit(line)
 	}
 }
 
@@ -137,10 +139,11 @@ func (f *Feed) continuesLinks(at id.Duration, change typed.LinkSet) bool {
 
 // Flush emits the links that have changed since the last line.
 func (f *Feed) Flush() {
-	if line := f.links; line.Links != nil {
-		f.links = Line{}
-		f.emit(&line)
+	if f.links.Links == nil {
+		return
 	}
+	f.line, f.links = f.links, Line{}
+	f.emit(&f.line)
 }
 
 func role(l *checkers.Ledger, e *event.Event) string {

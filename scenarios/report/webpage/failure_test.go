@@ -62,7 +62,7 @@ func TestPageAgreesWithTheTerminal(t *testing.T) {
 	failed := 0
 	for seed := uint64(100); seed < 105; seed++ {
 		s := generate.Generate(seed, faults.Swarm)
-		trace, result, err := collect(s, options(t, s, "aligned").WithLevel(seed, faults.Swarm), diagnose.Policy{})
+		trace, result, err := collect(s, options(t, s, "aligned").WithLevel(seed, faults.Swarm))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -188,7 +188,7 @@ func TestOpensAtAnUnmetExpectation(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	trace, result, err := collect(s, options(t, s, ""), diagnose.Policy{})
+	trace, result, err := collect(s, options(t, s, ""))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -210,7 +210,12 @@ func TestPageNamesTheFinding(t *testing.T) {
 			t.Fatal(err)
 		}
 		var page strings.Builder
-		if _, err := RunExplained(t.Context(), &page, s, d, runner.Options{Protocol: d.Config}, diagnose.Policy{}, ""); err != nil {
+		subject := Subject{Scenario: s, Design: d, Options: runner.Options{Protocol: d.Config}}
+		trace, ran, err := collect(s, subject.Options)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := (&Recorder{trace}).Write(t.Context(), &page, subject, ran); err != nil {
 			t.Fatal(err)
 		}
 		if strings.Contains(page.String(), "</b> (abort-that-failed)") != named {

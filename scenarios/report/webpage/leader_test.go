@@ -7,7 +7,6 @@ import (
 
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
-	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -17,7 +16,7 @@ func TestPageHasTheLeadersSteps(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	trace, _, err := collect(s, runner.Options{Protocol: d.Config}, diagnose.Policy{})
+	trace, _, err := collect(s, runner.Options{Protocol: d.Config})
 	if err != nil {
 		t.Fatal(err)
 	}

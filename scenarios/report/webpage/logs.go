@@ -11,16 +11,17 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/report/internal/inspect"
 )
 
 // partition is the history of one partition's logs on all clusters. It is copied from the checkers' ledger, so that the page
 // shows the logs that were judged.
 type partition struct {
-	Name   string          `json:"name"`
-	End    int64           `json:"end"`    // the highest log end offset of the run
-	Epochs []int32         `json:"epochs"` // in order of first use, which assigns the colours
-	Sides  []side          `json:"sides"`  // by cluster
-	States changes[string] `json:"states"` // JSON of []inspect.Partition
+	Name   string  `json:"name"`
+	End    int64   `json:"end"`    // the highest log end offset of the run
+	Epochs []int32 `json:"epochs"` // in order of first use, which assigns the colours
+	Sides  []side  `json:"sides"`  // by cluster
+	States states  `json:"states"`
 
 	id       id.Partition
 	contents map[batchKey]content
@@ -96,7 +97,7 @@ type batchKey struct {
 // changes is a value over time.
 type changes[T comparable] []change[T]
 
-type change[T comparable] struct {
+type change[T any] struct {
 	Index uint64 `json:"index"`
 	Value T      `json:"value"`
 }
@@ -131,13 +132,17 @@ func (t *trace) updateLogs(e *event.Event) {
 			t.updatePartition(p, e)
 		}
 	} else if e.Kind == event.IntentChanged || e.Kind == event.IntentSeen {
-		for _, p := range t.Partitions {
-			if p.id.Topic == e.Partition.Topic {
-				t.updateSide(p, t.run.Layout().Cluster[e.Node], e)
-			}
+		for _, p := range t.byTopic[e.Partition.Topic] {
+			t.updateSide(p, t.run.Layout().Cluster[e.Node], e)
 		}
 	} else if number, ok := t.numbers[e.Partition]; ok {
-		t.updatePartition(t.Partitions[number], e)
+		switch e.Kind {
+		case event.FetchAnswered, event.MirrorFetched:
+		case event.Appended, event.HighWatermark:
+			t.updateReplica(t.Partitions[number], e.Node, e)
+		default:
+			t.updatePartition(t.Partitions[number], e)
+		}
 	}
 }
 
@@ -146,12 +151,17 @@ func (t *trace) addPartition(which id.Partition, index uint64) {
 		return
 	}
 	p := &partition{Name: t.run.Layout().Names.Partition(which), id: which, contents: map[batchKey]content{}}
-	if t.named(p.Name) != none {
+	t.byName[p.Name] = append(t.byName[p.Name], p)
+	t.byTopic[which.Topic] = append(t.byTopic[which.Topic], p)
+	if len(t.byName[p.Name]) > 1 {
 		p.Name += " (another topic ID)"
 	}
 	for _, c := range t.Clusters {
 		p.Sides = append(p.Sides, side{Cluster: c.Name, Replicas: map[id.Node]*replica{}, Consumers: map[id.Node]*consumer{}})
 	}
+	p.States.Sides = make([]snapshots[inspect.Partition], len(t.Clusters))
+	p.States.Replicas = make([]snapshots[*inspect.Replica], t.run.Layout().Brokers)
+	t.markWhole(p)
 	t.numbers[which] = len(t.Partitions)
 	t.Partitions = append(t.Partitions, p)
 	t.updatePartition(p, &event.Event{Index: index})

@@ -2,7 +2,6 @@ package webpage
 
 import (
 	"bytes"
-	"compress/gzip"
 	"context"
 	"embed"
 	"encoding/json"
@@ -11,6 +10,8 @@ import (
 	"io"
 	"regexp"
 	"strings"
+
+	"github.com/klauspost/compress/gzip"
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/diagnose"
@@ -78,47 +79,54 @@ type runPage struct {
 // ten hours.
 const explainedEvents = 3_000_000
 
-type explainer func(*runner.Result) ([]namedFinding, error)
+// Recorder collects the page of one run.
+type Recorder struct{ trace *trace }
 
-// RunExplained runs s under design d and writes its page to w. The page shows command as the way to reproduce the run. It also names the
-// findings behind the first violation, which takes further runs, unless the run has more than 3 million events. RunExplained
-// writes nothing if o.Stop or ctx ends the run early.
-func RunExplained(ctx context.Context, w io.Writer, s *format.Scenario, d *runner.Design, o runner.Options,
-	policy diagnose.Policy, command string) (*runner.Result, error) {
-	return run(w, s, o, policy, command, func(r *runner.Result) ([]namedFinding, error) {
-		if r.Events > explainedEvents {
-			return nil, nil
-		}
-		list, err := explain.LeadFindings(ctx, s, d, o, r)
-		if err != nil {
-			return nil, err
-		}
-		design, err := d.Resolve(s)
-		if err != nil {
-			return nil, err
-		}
-		return withWorkarounds(list, design.Revision), nil
-	})
+// Attach prepares o to collect a page. It changes neither the run nor its hash.
+func Attach(o *runner.Options) *Recorder { return &Recorder{attachTrace(o)} }
+
+// Subject says how to repeat the run of a page.
+type Subject struct {
+	Scenario *format.Scenario
+	Design   *runner.Design
+	Options  runner.Options // without those that Attach has added
+	Command  string         // for the reader
 }
 
-func run(w io.Writer, s *format.Scenario, o runner.Options, policy diagnose.Policy, command string,
-	findings explainer) (*runner.Result, error) {
-	t, ran, err := collect(s, o, policy)
+// Write writes the page of the finished run to w. The page names the findings behind the first violation, which takes further runs,
+// unless the run has more than 3 million events.
+func (r *Recorder) Write(ctx context.Context, w io.Writer, x Subject, ran *diagnose.Diagnosis) error {
+	findings, err := x.findings(ctx, ran.Result)
+	if err != nil {
+		return err
+	}
+	return r.trace.write(w, x, ran, findings)
+}
+
+func (x Subject) findings(ctx context.Context, r *runner.Result) ([]namedFinding, error) {
+	if r.Events > explainedEvents {
+		return nil, nil
+	}
+	list, err := explain.LeadFindings(ctx, x.Scenario, x.Design, x.Options, r)
 	if err != nil {
 		return nil, err
 	}
-	if ran.Stopped {
-		return ran.Result, nil
+	design, err := x.Design.Resolve(x.Scenario)
+	if err != nil {
+		return nil, err
 	}
+	return withWorkarounds(list, design.Revision), nil
+}
+
+func (t *trace) write(w io.Writer, x Subject, ran *diagnose.Diagnosis, findings []namedFinding) error {
+	s := x.Scenario
+	t.finish()
 	page := runPage{
-		Title: s.Name, Verdict: ran.Verdict(), Description: s.Story, Command: command,
+		Title: s.Name, Verdict: ran.Verdict(), Description: s.Story, Command: x.Command, Findings: findings,
 		failures: t.pinFailures(ran.Result), Ending: result.Ending(ran.CutShort, len(ran.Unanswered)),
 
 		Unmet:    runner.LossFirst(ran.Failures),
-		Verdicts: ran.Verdicts, Scenario: t.run.Layout().Scenario.String(),
-	}
-	if page.Findings, err = findings(ran.Result); err != nil {
-		return nil, err
+		Verdicts: ran.Verdicts, Scenario: s.String(),
 	}
 	if len(page.Violations) == 0 && (len(page.Unmet) > 0 || ran.Harmed()) {
 		page.Verdict = scene.NotAsExpected
@@ -131,16 +139,18 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, policy diagnose.Poli
 		page.Title += ": " + s.Title.Text
 	}
 	page.setResult(ran)
-	for _, losses := range ran.Ledger.LossReports() {
-		page.Losses += string(losses.AppendText(nil, ran.Names))
+	var losses []byte
+	for _, report := range ran.Ledger.LossReports() {
+		losses = report.AppendText(losses, ran.Names)
 	}
+	page.Losses = string(losses)
 	var packed bytes.Buffer
 	z := gzip.NewWriter(&packed)
 	if err := errors.Join(json.NewEncoder(z).Encode(t), z.Close()); err != nil {
-		return nil, err
+		return err
 	}
 	page.Trace = packed.Bytes()
-	return ran.Result, pages.ExecuteTemplate(w, "run", page)
+	return pages.ExecuteTemplate(w, "run", page)
 }
 
 func (p *runPage) setResult(r *diagnose.Diagnosis) {
@@ -170,7 +180,7 @@ type Finding struct {
 
 // Failure is one group of failed runs in an [Index].
 type Failure struct {
-	Page     string // relative URL of the page that [RunExplained] wrote for the example
+	Page     string // relative URL of the page that a [Recorder] wrote for the example
 	Property string
 	Harm     string // the worst of each run
 	Runs     int

@@ -46,13 +46,21 @@ func builtIn(t *testing.T, name string) *format.Scenario {
 func render(t *testing.T, s *format.Scenario, o runner.Options) ([]byte, *runner.Result) {
 	t.Helper()
 	var page bytes.Buffer
-	result, err := run(&page, s, o, diagnose.Policy{}, "mirrorsim run "+s.Name, func(*runner.Result) ([]namedFinding, error) {
-		return nil, nil
-	})
+	trace, ran, err := collect(s, o)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return page.Bytes(), result
+	if err := trace.write(&page, Subject{Scenario: s, Command: "mirrorsim run " + s.Name}, ran, nil); err != nil {
+		t.Fatal(err)
+	}
+	return page.Bytes(), ran.Result
+}
+
+// collect runs s and returns its trace.
+func collect(s *format.Scenario, o runner.Options) (*trace, *diagnose.Diagnosis, error) {
+	t := attachTrace(&o)
+	ran, err := diagnose.Policy{}.Run(s, o)
+	return t, ran, err
 }
 
 // After crashes, truncations and compaction, the batches left in the trace are those of the ledger.
@@ -61,7 +69,7 @@ func TestTraceEndsWithTheLedgersLogs(t *testing.T) {
 	removed := 0
 	for seed := range uint64(12) {
 		s := generate.Generate(seed, faults.Swarm)
-		trace, result, err := collect(s, options(t, s, "start-stop").WithLevel(seed, faults.Swarm), diagnose.Policy{})
+		trace, result, err := collect(s, options(t, s, "start-stop").WithLevel(seed, faults.Swarm))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -158,7 +166,7 @@ const skippingGroup = "group-that-reads-on-at-the-source"
 func TestTraceHasSkippedRecords(t *testing.T) {
 	s := builtIn(t, skippingGroup)
 	for revision, want := range map[string][]offsetRange{"aligned": {{From: 4, To: 5}}, "hardened": nil} {
-		trace, _, err := collect(s, options(t, s, revision), diagnose.Policy{})
+		trace, _, err := collect(s, options(t, s, revision))
 		if err != nil {
 			t.Fatal(err)
 		}

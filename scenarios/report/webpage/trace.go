@@ -7,7 +7,6 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/report/internal/inspect"
@@ -28,11 +27,13 @@ type trace struct {
 	run      runner.View
 	probe    inspect.Probe
 	observer *scene.Observer
-	stale    map[id.Partition]bool // changed since their state was last read
-	settled  uint64                // the number of events at that time
-	acts     map[string]format.Act // by the text of their step
-	numbers  map[id.Partition]int  // indexes into Partitions
-	times    []id.Duration         // by event index
+	stale    []*partition            // changed since their state was last read
+	settled  uint64                  // the number of events at that time
+	acts     map[string]format.Act   // by the text of their step
+	numbers  map[id.Partition]int    // indexes into Partitions
+	byName   map[string][]*partition // a topic that was created again has the same names
+	byTopic  map[id.Topic][]*partition
+	times    []id.Duration // by event index
 	down     map[id.Node]bool
 	noticed  map[string]*inspect.Row // by property, the row of its first violation in run --trace
 	booted   bool
@@ -85,22 +86,22 @@ const (
 	kindViolation  kind = "violation"
 )
 
-// collect runs s and returns its trace.
-func collect(s *format.Scenario, o runner.Options, policy diagnose.Policy) (*trace, *diagnose.Diagnosis, error) {
+// attachTrace prepares o to collect a trace. Call finish after the run.
+func attachTrace(o *runner.Options) *trace {
 	t := &trace{Partitions: []*partition{}, acts: map[string]format.Act{}, numbers: map[id.Partition]int{}, down: map[id.Node]bool{},
-		noticed: map[string]*inspect.Row{}, stale: map[id.Partition]bool{}, observer: scene.NewObserver(),
-		Messages: []message{}, Faults: []fault{}}
-	t.probe = inspect.Probe{Row: t.row, Between: t.readStates}
-	t.probe.Attach(&o)
-	result, err := policy.Run(s, o.With(t.observer.Hooks(), runner.Hooks{OnStep: t.start, OnEvent: t.event}))
-	if err != nil {
-		return nil, nil, err
-	}
+		noticed: map[string]*inspect.Row{}, byName: map[string][]*partition{}, byTopic: map[id.Topic][]*partition{},
+		observer: scene.NewObserver(), Messages: []message{}, Faults: []fault{}}
+	t.probe = inspect.Probe{Row: t.row, Between: t.readStates, OnlyNews: true}
+	t.probe.Attach(o)
+	*o = o.With(t.observer.Hooks(), runner.Hooks{OnStep: t.start, OnEvent: t.event})
+	return t
+}
+
+func (t *trace) finish() {
 	t.note(kindState, "", "end of the run")
 	for _, o := range t.probe.Outages {
 		t.Faults = append(t.Faults, fault{o.Text, o.First, o.Last, o.Active})
 	}
-	return t, result, nil
 }
 
 func (t *trace) start(v runner.View, note runner.Note) {

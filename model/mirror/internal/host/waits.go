@@ -12,13 +12,25 @@ import (
 
 // Waits says what each unfinished partition waits for, for a liveness report.
 func (s *Hosts) Waits(name func(id.Partition) string, env Env, yield func(string) bool) bool {
-	names := &id.Names{LogAlignment: env.Config.SaysLogAlignment()}
 	for _, h := range s.list {
-		if what := h.with(env).waitsFor(); what != "" && !yield(name(h.id)+" in "+h.seen.state.Name(names)+": "+what) {
+		if what := s.WaitOf(h.id, env); what != "" && !yield(name(h.id)+" "+what) {
 			return false
 		}
 	}
 	return true
+}
+
+// WaitOf says in which state a partition waits, and for what. It returns "" if the partition does not wait.
+func (s *Hosts) WaitOf(x id.Partition, env Env) string {
+	h := s.find(x)
+	if h == nil {
+		return ""
+	}
+	what := h.with(env).waitsFor()
+	if what == "" {
+		return ""
+	}
+	return "in " + h.seen.state.Name(&id.Names{LogAlignment: env.Config.SaysLogAlignment()}) + ": " + what
 }
 
 func (p partition) waitsFor() string {

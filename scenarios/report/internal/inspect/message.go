@@ -5,19 +5,22 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
+	"sync"
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim"
 )
 
 // A message is printed field by field, so a new field shows without a change here. A field that is zero is left out, unless it is
-// an offset or an epoch. Both lists have field names, with or without their type.
+// an offset or an epoch. The lists have field names, with or without their type.
 var (
 	hiddenFields = strings.Fields(`Correlation Client Admin MaxWait Tail BrokerEpoch CreatedAt SourceCreatedAt Life Aligned Cause Kind
 		Action Trace Replica MetadataOffset Name FetchResponse.FetchOffset MetadataFetchResponse.Base MetadataFetchResponse.Controller
@@ -25,6 +28,7 @@ var (
 		DescribeAclsResponse.Offset DescribeTopicPartitionsResponse.Offset BrokerHeartbeatRequest.Incarnation
 		HeartbeatRequest.Group HeartbeatRequest.Member HeartbeatRequest.Generation HeartbeatResponse.Group
 		OffsetFetchResponse.CoordinatorEpoch SourceVersion.Epoch MetadataFetchRequest.ControllerEpoch`)
+	countingFields = strings.Fields(`Base HighWatermark ProducerID State`)
 	optionalFields = strings.Fields(`SourceEpoch JoiningEpoch PartitionEpoch`)
 )
 
@@ -34,26 +38,27 @@ var labels = map[string]string{"Agreed": "alignmentConfirmed", "Cut": "leaderTru
 // requestsPerIncarnation is where an admin's request numbers begin: the bits above count its restarts.
 const requestsPerIncarnation = 1 << 20
 
-// polls are sent again and again. One is idle if it says the same as the previous one on its link.
-var polls = []wire.API{wire.Fetch, wire.MetadataFetch, wire.BrokerHeartbeat, wire.Heartbeat, wire.ListGroups, wire.DescribeConfigs,
-	wire.DescribeAcls, wire.DescribeTopicPartitions}
-
 // messageRow describes m. It leaves Idle to the caller.
 func messageRow(run runner.View, m sim.Message) *Row {
 	names := run.Layout().Names
-	api, p := m.Body.API(), printer{names: names}
+	p := printer{names: names}
 	name := names.Request(wire.MessageOf(m.Body).String())
 	r := &Row{Kind: Message, At: m.At, Node: names.Node(m.From), To: names.Node(m.To), Name: name, Sent: &m.Sent, Delay: m.Late,
 		Duplicate: m.Copy, Dropped: string(m.Lost), Text: p.fields(reflect.ValueOf(m.Body).Elem())}
-	r.About = p.about
-	switch request := api &^ 1; {
-	case request == wire.Fetch:
-		r.Internal = r.About[0].Internal()
-	case request == wire.AppendMetadata, request == wire.ControllerHeartbeat,
-		request == wire.MetadataFetch && int(m.To) >= run.Layout().Brokers:
-		r.Internal = true
-	}
+	r.About, r.Internal = p.about, isInternal(run, m)
 	return r
+}
+
+// isInternal reports whether m replicates an internal topic or the metadata log.
+func isInternal(run runner.View, m sim.Message) bool {
+	switch body := m.Body.(type) {
+	case *wire.FetchRequest:
+		return format.Internal(run.Layout().Names.Topic(body.Partition.Topic))
+	case *wire.FetchResponse:
+		return format.Internal(run.Layout().Names.Topic(body.Partition.Topic))
+	}
+	api := m.Body.API() &^ 1
+	return api == wire.AppendMetadata || api == wire.ControllerHeartbeat || api == wire.MetadataFetch && int(m.To) >= run.Layout().Brokers
 }
 
 // printer formats values with the scenario's names, and collects the partitions and topics that it has named.
@@ -62,34 +67,76 @@ type printer struct {
 	about []Subject
 }
 
-func (p *printer) fields(v reflect.Value) string {
-	var words []string
-	for i := range v.NumField() {
-		name, field := v.Type().Field(i).Name, v.Field(i)
-		counts := (strings.HasSuffix(name, "Offset") || strings.HasSuffix(name, "Epoch") || name == "Base" || name == "HighWatermark" ||
-			name == "ProducerID" || name == "State") && !slices.Contains(optionalFields, name)
-		if slices.Contains(hiddenFields, name) || slices.Contains(hiddenFields, v.Type().Name()+"."+name) || !applies(v.Interface(), name) {
+// shownField is a field of a message or record that is not hidden.
+type shownField struct {
+	index       int
+	name, label string
+	showsZero   bool
+}
+
+// fieldsByType caches the result of shownFields.
+var fieldsByType sync.Map
+
+func shownFields(t reflect.Type) []shownField {
+	if cached, ok := fieldsByType.Load(t); ok {
+		return cached.([]shownField)
+	}
+	var fields []shownField
+	for i := range t.NumField() {
+		name := t.Field(i).Name
+		if slices.Contains(hiddenFields, name) || slices.Contains(hiddenFields, t.Name()+"."+name) {
 			continue
 		}
-		text, label := p.value(field), cmp.Or(labels[name], strings.ToLower(name[:1])+name[1:])
+		label := cmp.Or(labels[name], strings.ToLower(name[:1])+name[1:])
 		if name == strings.ToUpper(name) {
 			label = strings.ToLower(name)
 		}
-		if name == "Number" && field.Kind() == reflect.Uint32 {
-			text = fmt.Sprint(field.Uint() % requestsPerIncarnation)
+		counts := strings.HasSuffix(name, "Offset") || strings.HasSuffix(name, "Epoch") || slices.Contains(countingFields, name)
+		fields = append(fields, shownField{i, name, label, counts && !slices.Contains(optionalFields, name)})
+	}
+	fieldsByType.Store(t, fields)
+	return fields
+}
+
+func (p *printer) fields(v reflect.Value) string {
+	text, whole := make([]byte, 0, 128), v.Interface()
+	for _, f := range shownFields(v.Type()) {
+		if !applies(whole, f.name) {
+			continue
 		}
-		switch field.Interface().(type) {
-		case id.Partition, id.Topic, wire.Code, record.MirrorState:
-			words = append(words, text)
-		case id.Node, id.Cluster, record.Desired, record.CommitOrigin:
-			words = append(words, when(text != "-", label+"="+text))
-		case bool:
-			words = append(words, when(field.Bool(), label))
-		default:
-			words = append(words, when(counts || !field.IsZero() && text != "[]", label+"="+text))
+		if label, value := p.field(f, v.Field(f.index)); label != "" && value != "" {
+			text = append(append(append(append(text, ' '), label...), '='), value...)
+		} else if word := label + value; word != "" {
+			text = append(append(text, ' '), word...)
 		}
 	}
-	return strings.Join(slices.DeleteFunc(words, func(w string) bool { return w == "" }), " ")
+	return string(text[min(1, len(text)):])
+}
+
+// field returns the label and the value of a field. A flag has only a label, a value that speaks for itself has none, and a field that
+// says nothing has neither.
+func (p *printer) field(f shownField, v reflect.Value) (label, value string) {
+	switch v.Type() {
+	case reflect.TypeFor[id.Partition](), reflect.TypeFor[id.Topic](), reflect.TypeFor[wire.Code](), reflect.TypeFor[record.MirrorState]():
+		return "", p.value(v)
+	case reflect.TypeFor[id.Node](), reflect.TypeFor[id.Cluster](), reflect.TypeFor[record.Desired](), reflect.TypeFor[record.CommitOrigin]():
+		if value = p.value(v); value == "-" {
+			return "", ""
+		}
+		return f.label, value
+	case reflect.TypeFor[bool]():
+		return when(v.Bool(), f.label), ""
+	}
+	if !f.showsZero && v.IsZero() {
+		return "", ""
+	}
+	if f.name == "Number" && v.Kind() == reflect.Uint32 {
+		return f.label, fmt.Sprint(v.Uint() % requestsPerIncarnation)
+	}
+	if value = p.value(v); value == "[]" && !f.showsZero {
+		return "", ""
+	}
+	return f.label, value
 }
 
 // applies reports whether a field has a meaning in the given message or record.
@@ -108,6 +155,9 @@ func applies(x any, field string) bool {
 }
 
 func (p *printer) value(v reflect.Value) string {
+	if v.CanInt() && v.Type().PkgPath() == "" {
+		return strconv.FormatInt(v.Int(), 10)
+	}
 	switch x := v.Interface().(type) {
 	case id.Partition:
 		return p.note(x.Topic, SubjectOf(p.names, x))

@@ -10,7 +10,6 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
-	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim"
@@ -24,24 +23,27 @@ type Probe struct {
 	Between func(next id.Duration, end bool)
 	// NoMessages saves the time to describe messages. It may be set during the run.
 	NoMessages bool
+	// OnlyNews leaves out the messages that are idle or internal.
+	OnlyNews bool
 
 	Outages []*Outage // so far
 
 	run      runner.View
+	otherTap sim.Tap // that the options had, or nil
 	teller   narrate.Teller
 	feed     *narrate.Feed
 	last     uint64 // the number of the last event
 	active   []*Outage
-	polled   map[poll]string // the last text of each
+	polls    pollHistory
 	violated []string
 	fallen   int         // how many of those are built-in properties
 	pending  [][2]string // violations that have no row yet: property and sentence
 	over     bool
 }
 
-// Attach adds the probe to o. It keeps the observers, rules, leader and invariants that o has.
+// Attach adds the probe to o. It keeps the tap, observers, rules, leader and invariants that o has.
 func (p *Probe) Attach(o *runner.Options) {
-	o.Tap = p
+	p.otherTap, o.Tap = o.Tap, p
 	*o = o.With(runner.Hooks{OnEvent: p.event, OnStep: p.note})
 	WatchLeader(o, p.exchanged)
 	o.Protocol.Rules, o.Invariants = p.observeRules(o.Protocol.Rules), slices.Clone(o.Invariants)
@@ -83,12 +85,14 @@ func (p *Probe) event(v runner.View, e *event.Event) {
 
 func (p *Probe) note(v runner.View, note runner.Note) {
 	if number, text, begins := runner.Heading(note); begins {
-		p.Before(v.World().Now())
+		if !p.over {
+			p.settle(v.World().Now(), false)
+		}
 		p.emit(&Row{Kind: Step, Node: fmt.Sprint("step ", number), Text: text})
 	}
 	switch note.(type) {
 	case runner.Prepared:
-		p.run, p.teller, p.polled = v, narrate.Teller{Names: v.Layout().Names}, map[poll]string{}
+		p.run, p.teller, p.polls = v, narrate.Teller{Names: v.Layout().Names}, pollHistory{}
 		p.feed = narrate.NewFeed(v.Layout().Cluster, p.line)
 	case runner.StepsOver:
 		p.settle(v.World().Now(), true)
@@ -98,6 +102,9 @@ func (p *Probe) note(v runner.View, note runner.Note) {
 
 // Before implements sim.Tap.
 func (p *Probe) Before(t id.Duration) {
+	if p.otherTap != nil {
+		p.otherTap.Before(t)
+	}
 	if !p.over {
 		p.settle(t, false)
 	}
@@ -159,37 +166,20 @@ func (p *Probe) line(x *narrate.Line) {
 
 // Ended implements sim.Tap. Commands from the scenario are not messages: they have the row of their step.
 func (p *Probe) Ended(m sim.Message) {
+	if p.otherTap != nil {
+		p.otherTap.Ended(m)
+	}
 	if p.NoMessages || p.over || m.From == id.None || !p.run.Booted() {
 		return
 	}
-	r := messageRow(p.run, m)
-	r.Event, r.Idle = p.last, p.idle(m, r)
+	if p.OnlyNews && isInternal(p.run, m) {
+		return
+	}
+	r := p.polls.row(p.run, m, p.OnlyNews)
+	if r == nil {
+		return
+	}
+	r.Event = p.last
 	p.feed.Flush()
 	p.Row(r)
-}
-
-// poll is a request or response that repeats on one link.
-type poll struct {
-	from, to  id.Node
-	api       wire.API
-	partition Subject // of a fetch
-}
-
-// idle reports whether m is a poll that says nothing, or the same as the previous one with the same fate. After a fetch
-// response with news, the next request counts as new.
-func (p *Probe) idle(m sim.Message, r *Row) bool {
-	key, request := poll{from: m.From, to: m.To, api: m.Body.API()}, m.Body.API()&^1
-	if request == wire.Fetch {
-		key.partition = r.About[0]
-	}
-	if res, ok := m.Body.(*wire.FetchResponse); ok && (len(res.Batches) > 0 || res.Diverging) {
-		delete(p.polled, poll{m.To, m.From, request, key.partition})
-		return false
-	}
-	if !slices.Contains(polls, request) {
-		return false
-	}
-	previous := p.polled[key]
-	p.polled[key] = r.Text + r.Dropped + when(r.Delay >= id.Second, "late")
-	return r.Text == "" || p.polled[key] == previous
 }

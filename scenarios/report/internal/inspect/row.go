@@ -41,7 +41,7 @@ type Row struct {
 	Dropped   string       `json:"dropped,omitempty"` // why
 
 	Property string        `json:"-"` // of a violation
-	Line     *narrate.Line `json:"-"` // of an event
+	Line     *narrate.Line `json:"-"` // of an event; valid only during the call of Probe.Row
 	Idle     bool          `json:"-"` // a poll that brings no news
 	Led      id.Partition  `json:"-"` // of an exchange
 	Routine  bool          `json:"-"` // an exchange that only fetches and appends

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"mirrorsim/model/broker"
 	"mirrorsim/model/id"
@@ -67,11 +66,10 @@ type Replica struct {
 // State reads the whole state. Call it only from Between.
 func (p *Probe) State() *State {
 	s := &State{Event: p.last, At: p.run.World().Now(), Partitions: []Partition{}, Faults: []Outage{}, InFlight: []*Row{}}
-	waits := append([]string{}, p.run.Waits()...)
 	for _, x := range p.run.Ledger().Partitions() {
-		s.Partitions = append(s.Partitions, p.Partition(x, &waits, 0)...)
+		s.Partitions = append(s.Partitions, p.sides(x)...)
 	}
-	s.Waits = waits
+	s.Waits = p.otherWaits(s.Partitions)
 	for _, o := range p.active {
 		s.Faults = append(s.Faults, *o)
 	}
@@ -84,23 +82,28 @@ func (p *Probe) State() *State {
 	return s
 }
 
-// Partition reads x on each cluster that has it, and takes its replicas' lines out of waits. Unless tail is 0, it shows only so many
-// batches of each log. Call it only from Between.
-func (p *Probe) Partition(x id.Partition, waits *[]string, tail int) (sides []Partition) {
-	l, names := p.run.Ledger(), p.run.Layout().Names
-	for i := range names.Clusters {
-		c := id.Cluster(i)
-		leader, epoch := l.Leader(c, x)
-		side := Partition{Cluster: names.Cluster(c), Subject: SubjectOf(names, x), Leader: names.Node(leader), LeaderEpoch: epoch,
-			ISR: p.teller.Brokers(l.ISR(c, x)), Mirror: p.mirror(c, x), Configs: p.configs(c, x)}
-		for n := range id.Node(p.run.Layout().Brokers) {
-			if p.run.Layout().Cluster[n] == c && p.run.World().Disk(n).Find(x) != nil {
-				side.Replicas = append(side.Replicas, p.replica(n, x, waits, tail))
+// otherWaits returns what the nodes wait for, apart from the waits that the replicas of those partitions have.
+func (p *Probe) otherWaits(partitions []Partition) []string {
+	shown := map[string]bool{}
+	for _, side := range partitions {
+		for _, r := range side.Replicas {
+			for _, what := range r.Waits {
+				subject := r.Broker + " says: " + side.Cluster + "/" + side.Partition
+				shown[subject+" "+what], shown[subject+": "+what] = true, true
 			}
 		}
-		for _, client := range p.run.Layout().Scenario.Clients {
-			if offset, epoch, ok := l.Groups.CommittedOffset(p.run.Layout().Node[client.Name], c, x); ok {
-				side.Groups = append(side.Groups, fmt.Sprintf("%s at %d@%d", client.Name, offset, epoch))
+	}
+	return slices.DeleteFunc(append([]string{}, p.run.Waits()...), func(wait string) bool { return shown[wait] })
+}
+
+// sides reads x on each cluster that has it.
+func (p *Probe) sides(x id.Partition) (sides []Partition) {
+	for i := range p.run.Layout().Names.Clusters {
+		c := id.Cluster(i)
+		side := p.Side(c, x)
+		for _, n := range p.run.Layout().BrokersOf(c) {
+			if r := p.Replica(n, x, 0); r != nil {
+				side.Replicas = append(side.Replicas, *r)
 			}
 		}
 		if side.Replicas != nil {
@@ -108,6 +111,20 @@ func (p *Probe) Partition(x id.Partition, waits *[]string, tail int) (sides []Pa
 		}
 	}
 	return sides
+}
+
+// Side reads x on cluster c, without its replicas. Call it only from Between.
+func (p *Probe) Side(c id.Cluster, x id.Partition) Partition {
+	l, names := p.run.Ledger(), p.run.Layout().Names
+	leader, epoch := l.Leader(c, x)
+	side := Partition{Cluster: names.Cluster(c), Subject: SubjectOf(names, x), Leader: names.Node(leader), LeaderEpoch: epoch,
+		ISR: p.teller.Brokers(l.ISR(c, x)), Mirror: p.mirror(c, x), Configs: p.configs(c, x)}
+	for _, client := range p.run.Layout().Scenario.Clients {
+		if offset, epoch, ok := l.Groups.CommittedOffset(p.run.Layout().Node[client.Name], c, x); ok {
+			side.Groups = append(side.Groups, fmt.Sprintf("%s at %d@%d", client.Name, offset, epoch))
+		}
+	}
+	return side
 }
 
 func (p *Probe) configs(c id.Cluster, x id.Partition) []string {
@@ -139,10 +156,15 @@ func (p *Probe) mirror(c id.Cluster, x id.Partition) *Mirror {
 	return mirror
 }
 
-func (p *Probe) replica(n id.Node, x id.Partition, waits *[]string, tail int) Replica {
+// Replica reads broker n's replica of x, or returns nil if it has none. Unless tail is 0, it shows only so many batches of the log.
+// Call it only from Between.
+func (p *Probe) Replica(n id.Node, x id.Partition, tail int) *Replica {
 	l, names, files := p.run.Ledger(), p.run.Layout().Names, p.run.World().Disk(n).Find(x)
+	if files == nil {
+		return nil
+	}
 	skipped := max(0, len(files.Batches)-cmp.Or(tail, len(files.Batches)))
-	s := Replica{Broker: names.Node(n), Role: "down", LeaderEpoch: -1, Log: when(skipped > 0, "... ") + logText(files.Batches[skipped:]),
+	s := &Replica{Broker: names.Node(n), Role: "down", LeaderEpoch: -1, Log: when(skipped > 0, "... ") + logText(files.Batches[skipped:]),
 		Start: files.Start, End: files.End, HighWatermark: files.HighWatermark, LastStable: -1, Epochs: epochsText(files.Epochs)}
 	all := p.replicasOn(n)
 	i, up := slices.BinarySearchFunc(all, x.Word(), func(r *replica.Replica, word uint32) int { return cmp.Compare(r.ID().Word(), word) })
@@ -171,14 +193,9 @@ func (p *Probe) replica(n id.Node, x id.Partition, waits *[]string, tail int) Re
 	for _, t := range producers.Open {
 		s.Transactions = append(s.Transactions, fmt.Sprintf("ID %d from offset %d", t.ProducerID, t.Start))
 	}
-	prefix := s.Broker + " says: " + names.Cluster(p.run.Layout().Cluster[n]) + "/" + names.Partition(x)
-	*waits = slices.DeleteFunc(*waits, func(wait string) bool {
-		rest, own := strings.CutPrefix(wait, prefix)
-		if own = own && strings.IndexAny(rest, " :") == 0; own {
-			s.Waits = append(s.Waits, strings.TrimLeft(rest, " :"))
-		}
-		return own
-	})
+	for _, what := range p.run.World().Node(n).(*broker.Broker).WaitsOf(r) {
+		s.Waits = append(s.Waits, p.run.WithNames(what))
+	}
 	return s
 }
 

@@ -16,10 +16,18 @@ const REPLICA_COLUMNS = {
   "Waits": r => r.waits,
 };
 
+// sidesAsOf returns a partition's state on each cluster that has a replica of it.
+function sidesAsOf(trace, states, index) {
+  const replicas = (states?.replicas ?? []).map(changes => asOf(changes, index)).filter(Boolean);
+  return trace.clusters
+    .map((cluster, c) => ({...asOf(states?.sides[c], index), replicas: replicas.filter(r => cluster.brokers.includes(r.broker))}))
+    .filter(side => side.cluster && side.replicas.length);
+}
+
 function showState(trace, partition, event, messages) {
   const root = byId("state");
   root.replaceChildren();
-  for (const side of JSON.parse(asOf(partition.states, event.index) ?? "null") ?? []) {
+  for (const side of sidesAsOf(trace, partition.states, event.index)) {
     add(root, "h3", `${side.cluster}/${side.partition}: leader ${side.leader} in epoch ${side.leader_epoch}, ISR [${side.isr.join(" ")}]`);
     const m = side.mirror;
     if (m) add(root, "p", `Mirror ${m.name} from ${m.source}: desired ${m.desired}, stored ${m.stored}, LME ${m.lme}, coordinator ${m.coordinator}`);
