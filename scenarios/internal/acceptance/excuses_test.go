@@ -144,6 +144,16 @@ func TestDamageMustPrecedeAndReachAnAbortedRead(t *testing.T) {
 // wantAbortedRead runs a scenario, which must damage something, and compares the status of client-transactions.
 func wantAbortedRead(t *testing.T, source string, want property.Status) {
 	t.Helper()
+	r := runWithDamage(t, source)
+	v := r.Verdicts[slices.IndexFunc(r.Verdicts, func(v property.Verdict) bool { return v.Property == "client-transactions" })]
+	if v.Status != want || !strings.HasPrefix(v.Violations[0].Sentence, "aborted-read") {
+		t.Errorf("client-transactions is %v because %q, want %v for an aborted read: %v", v.Status, v.Why, want, v.Violations)
+	}
+}
+
+// runWithDamage runs a scenario, which must damage something.
+func runWithDamage(t *testing.T, source string) *runner.Result {
+	t.Helper()
 	s, err := format.Parse("excuses.scn", []byte(source))
 	if err != nil {
 		t.Fatal(err)
@@ -160,8 +170,5 @@ func wantAbortedRead(t *testing.T, source string, want property.Status) {
 	if !slices.ContainsFunc(r.Ledger.Parts, damaged) {
 		t.Error("the fault has damaged nothing")
 	}
-	v := r.Verdicts[slices.IndexFunc(r.Verdicts, func(v property.Verdict) bool { return v.Property == "client-transactions" })]
-	if v.Status != want || !strings.HasPrefix(v.Violations[0].Sentence, "aborted-read") {
-		t.Errorf("client-transactions is %v because %q, want %v for an aborted read: %v", v.Status, v.Why, want, v.Violations)
-	}
+	return r
 }
