@@ -15,9 +15,9 @@ func TestCommittedIs(t *testing.T) {
 	for _, c := range []struct{ expect, want string }{
 		{"B/t-0=7", ""},
 		{"B/t-0=7@1", ""},
-		{"B/t-0=8", "g has committed 7@1 for B/t-0"},
+		{"B/t-0=8", "g has committed offset 7 for B/t-0"},
 		{"B/t-0=7@0", "g has committed 7@1 for B/t-0"},
-		{"B/t-0=none", "g has committed 7@1 for B/t-0"},
+		{"B/t-0=none", "g has committed offset 7 for B/t-0"},
 		{"A/t-0=none", ""},
 		{"A/t-0=7", "g has no committed offset for A/t-0"},
 	} {
