@@ -45,6 +45,8 @@ type Topic struct {
 	Standbys []standby `json:"standbys,omitempty"` // the clusters that mirror it from production when the run ends
 
 	EndsUnwritable bool `json:"ends_unwritable,omitempty"` // production refuses the writes of one of its partitions when the run ends
+
+	origin string // the cluster that created it
 }
 
 // Group is the result for one consumer group.
@@ -144,6 +146,7 @@ func (b *builder) addTopic(reports []*ledger.LossReport) {
 	topic := reports[0].Partition.Topic
 	production := b.production(reports)
 	row := Topic{Name: b.names.Topic(topic), Production: []string{}, Standbys: b.standbys(reports, production)}
+	row.origin = b.originOf(topic)
 	row.Production = append(row.Production, lists.Map(production, b.names.Cluster)...)
 	for _, r := range reports {
 		pt := b.l.Seek(r.Partition)
@@ -163,6 +166,16 @@ func (b *builder) addTopic(reports []*ledger.LossReport) {
 		b.addUnread(q, production)
 	}
 	b.Topics = append(b.Topics, row)
+}
+
+// originOf names the cluster that created a topic, which is part of its id.
+func (b *builder) originOf(t id.Topic) string {
+	for c := range id.Cluster(b.l.Clusters) {
+		if id.NewTopic(c, uint16(t)) == t {
+			return b.names.Cluster(c)
+		}
+	}
+	return ""
 }
 
 // production returns the clusters on which the production of a topic ends. Its partitions follow the one that has seen the most failovers.

@@ -31,13 +31,28 @@ func Grids(t *Table) []Grid {
 	sorted := slices.SortedStableFunc(slices.Values(t.Topics), func(a, b Topic) int {
 		return cmp.Or(cmp.Compare(b.Lost, a.Lost), cmp.Compare(b.exposure(), a.exposure()), cmp.Compare(b.minutes(), a.minutes()))
 	})
+	label := labelsOf(t.Topics)
 	for _, same := range lists.Group(sorted, foldable) {
 		x := slices.MaxFunc(same, func(a, b Topic) int { return cmp.Compare(a.UnwritableUs, b.UnwritableUs) })
-		topics.Rows = append(topics.Rows, []string{wording.Few(same, func(x Topic) string { return x.Name }),
+		topics.Rows = append(topics.Rows, []string{wording.Few(same, label),
 			cmp.Or(strings.Join(x.Production, " or "), "deleted"), strconv.Itoa(x.Lost), t.unwritable(x),
 			x.protection()})
 	}
 	return slices.DeleteFunc([]Grid{topics, groupGrid(t), processorGrid(t)}, func(g Grid) bool { return len(g.Rows) == 0 })
+}
+
+// labelsOf returns the function that names one of the topics. Those that share a name get the cluster that created them too.
+func labelsOf(topics []Topic) func(Topic) string {
+	count := map[string]int{}
+	for _, x := range topics {
+		count[x.Name]++
+	}
+	return func(x Topic) string {
+		if count[x.Name] > 1 && x.origin != "" {
+			return x.Name + " of " + x.origin
+		}
+		return x.Name
+	}
 }
 
 func groupGrid(t *Table) Grid {
