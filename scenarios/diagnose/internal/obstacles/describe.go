@@ -57,7 +57,7 @@ func (ts *topics) describe(r reading, addressed id.Mirror, index int) *Topic {
 	if timeline.Follows(r.Desired) {
 		t.missedBy, t.lacksConfig = ts.timeline.Mirrors.StopWithout(r.TopicOn, r.Intent), ts.lacksConfig(r)
 	}
-	t.rival = ts.rivalOf(r, addressed)
+	t.excludedBy, t.rival = ts.pendingExclusion(r, t), ts.rivalOf(r, addressed)
 	chain := ts.chainAbove(r.TopicOn)
 	t.inLoop = slices.Contains(chain, r.Cluster)
 	for c := range id.Cluster(ts.run.Ledger().Clusters) {
@@ -69,6 +69,22 @@ func (ts *topics) describe(r reading, addressed id.Mirror, index int) *Topic {
 		}
 	}
 	return t
+}
+
+// pendingExclusion returns the config step that has excluded a topic which is still to mirror, or nil.
+func (ts *topics) pendingExclusion(r reading, t *Topic) *format.Step {
+	if r.Desired != record.WantMirroring {
+		return nil
+	}
+	requests := ts.timeline.Requests
+	step := requests.ExcluderOf(r.Cluster, t.mirror.ref, requests.ExcludingPattern(t.mirror.ref, t.name))
+	if step == nil || step.Line == 0 {
+		return nil
+	}
+	if _, isConfig := step.Do.(*format.ConfigMirror); !isConfig {
+		return nil
+	}
+	return step
 }
 
 // rivalOf returns the topic on another standby of the same source, if that makes the source a doubtful choice for this cluster: the

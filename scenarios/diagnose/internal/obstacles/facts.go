@@ -58,7 +58,7 @@ func (t *Topic) predicate(goal Goal) string {
 	if t.desired != record.WantNone && goal.Desired() == t.desired && t.isSettled() && goal != Recover {
 		text = "already " + text
 	}
-	if t.class() == isSource && t.desired == record.WantNone {
+	if t.class() == isSource && (t.desired == record.WantNone || goal == Stop) {
 		return lists.Join(", and ", text, t.sourceClause(), t.requestClause(goal)) + "; the copy is " + t.onward.stateClause()
 	}
 	return lists.Join(", and ", text, t.omissionClause(goal), t.otherCopyClause(), t.sourceClause(), t.requestClause(goal))
@@ -142,10 +142,13 @@ func (t *Topic) otherCopyClause() string {
 	return ""
 }
 
-// omissionClause names a start or a stop that has left the topic out, if the goal needs such a request.
+// omissionClause names a start or a stop that has left the topic out, if the goal needs such a request. A pending exclusion stands for
+// that stop.
 func (t *Topic) omissionClause(goal Goal) string {
-	switch {
-	case t.missedBy != nil && (rules[goal] != "" || goal == FailOver):
+	switch needsStop := rules[goal] != "" || goal == FailOver; {
+	case t.excludedBy != nil && needsStop:
+		return "excluded by " + result.Cite(t.excludedBy) + ", which takes effect only at a metadata sync"
+	case t.missedBy != nil && needsStop:
 		return "not covered by " + result.Cite(t.missedBy)
 	case t.leftOutBy != nil:
 		return "not covered by " + result.Cite(t.leftOutBy)

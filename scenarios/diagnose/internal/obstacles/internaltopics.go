@@ -24,9 +24,18 @@ type internalTopics struct {
 // BelowMinISR names each internal topic in which a step needs a partition that is below its minimum ISR now, and that minimum. named are
 // the partitions of the step's statement and of its failure. The result is "" if there is no such topic.
 func (it *internalTopics) BelowMinISR(a format.Act, named []format.TP) string {
+	return it.describeBelowMinISR(it.neededBy(a, named))
+}
+
+// BelowMinISRForTransition is like BelowMinISR for the topic of a copy that has yet to reach its desired state.
+func (it *internalTopics) BelowMinISRForTransition(at timeline.PartitionOn) string {
+	return it.describeBelowMinISR(it.neededByTransition(it.topics.read(timeline.TopicOn{Cluster: at.Cluster, Topic: at.Partition.Topic})))
+}
+
+func (it *internalTopics) describeBelowMinISR(needed []timeline.PartitionOn) string {
 	l, names := it.run.Ledger(), it.run.Layout().Names
 	var facts []string
-	for _, at := range it.neededBy(a, named) {
+	for _, at := range needed {
 		minimum := timeline.MinISR(l, l.Seek(at.Partition), at.Cluster)
 		if l.ISR(at.Cluster, at.Partition).Len() < minimum {
 			topic, cluster := names.Topic(at.Partition.Topic), names.Cluster(at.Cluster)

@@ -166,9 +166,12 @@ var remedies = map[Goal]map[class]remedy{
 // remedyFor returns the entry of the table, unless the topic or its source cannot take part in it. It never sends a write to a source
 // that is down, or from which another standby has been promoted.
 func (t *Topic) remedyFor(goal Goal) remedy {
+	if goal == Write && t.excludedBy != nil && t.class() == mirroring { // its stop is only a matter of time
+		return before(awaitWritable)
+	}
 	r := remedies[goal][t.class()]
 	usesSource := r.edit == writeToSource || r.edit == growSource
-	movesAway := t.missedBy != nil || t.rival != nil // production may have left the source, or was meant to
+	movesAway := t.missedBy != nil || t.excludedBy != nil || t.rival != nil // production may have left the source, or was meant to
 	if usesSource && (t.lead.source != sourceWritable || movesAway) {
 		return remedy{}
 	}

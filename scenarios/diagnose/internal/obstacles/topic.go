@@ -33,6 +33,8 @@ type Topic struct {
 	cannotStop  bool   // the lead is FAILED, and this protocol refuses to stop such a partition
 	inLoop      bool   // the sources of running mirrors lead back to this cluster
 
+	excludedBy *format.Step // the config step whose exclusion has yet to stop it, or nil
+
 	// These fields are about the mirror that a request names. Without a request, that is the topic's own.
 	addressed    mirror
 	exclusion    exclusion
