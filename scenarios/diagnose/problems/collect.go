@@ -265,7 +265,9 @@ func (c *collector) warnings() []Problem {
 	})
 	list := OfWarnings(others, c.Unmerged)
 	for i := range list {
-		list[i].When = result.PositionOfStep(c.table, 0, list[i].Line)
+		if own := result.PositionOfStep(c.table, 0, list[i].Line); own.Step >= list[i].When.Step {
+			list[i].When = own
+		}
 	}
 	return list
 }
@@ -291,7 +293,7 @@ func OfWarnings(all []warnings.Warning, unmerged bool) (list []Problem) {
 			return true
 		})
 		p := Problem{Kind: Warning, Line: first.Line, Accepted: !first.Fails, Finding: first.Finding, Name: first.Text, Harm: first.In("")}
-		p.NotModelled = first.Kind == warnings.NotModelled
+		p.When, p.NotModelled = first.NotBefore, first.Kind == warnings.NotModelled
 		if len(others) > 0 {
 			p.Cause = "There is a warning of this kind for " + wording.FirstFew(others) + " too. "
 		}

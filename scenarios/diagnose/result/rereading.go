@@ -33,6 +33,24 @@ func WhyReadAgain(tl *timeline.Timeline, offsets []timeline.GroupOffset) (explan
 	return explanation
 }
 
+// TruncationBeforeRereading returns the step during which a log was last truncated before a group first read records again at one of the
+// offsets. Reads that a count has covered are left out. It returns the zero value if there is no such truncation.
+func TruncationBeforeRereading(tl *timeline.Timeline, offsets []timeline.GroupOffset) Position {
+	var first, cut *entry
+	for _, x := range offsets {
+		since, _ := tl.Groups.LastCount(x)
+		entries := tl.Log.Parts[x.Partition]
+		read := entries.First(since, func(e *entry) bool { return timeline.ReadAgain.On(x.Cluster)(e) && e.Group == x.Group })
+		if read != nil && (first == nil || read.Order < first.Order) {
+			first, cut = read, entries.Last(read.Moment, func(e *entry) bool { return timeline.Truncated.On(x.Cluster)(e) && e.From < e.To })
+		}
+	}
+	if cut == nil {
+		return Position{}
+	}
+	return positionOf(tl, func(s *step) bool { return s.Order < cut.Order })
+}
+
 // resumptionsToReadAgain returns the positions from which the group went on to read records again after a moment.
 func (q offsetInquiry) resumptionsToReadAgain(after moment) (all []*entry) {
 	var position *entry
@@ -71,7 +89,25 @@ func (q offsetInquiry) explainRereading(resumed *entry) string {
 	case reason != "":
 		return facts + ". " + reason
 	}
+	if start, end := q.truncatingStart(commit, resumed); start != nil {
+		return fmt.Sprintf("%s; in between, %v had truncated that log to offset %d.", facts, start, end)
+	}
 	return facts + "."
+}
+
+// truncatingStart returns the start whose log alignment removed the record before a commit until the group resumed, and the log end that
+// it left. start is nil if there is none.
+func (q offsetInquiry) truncatingStart(commit, resumed *entry) (start *step, end int64) {
+	cut := q.removal(timeline.Truncated, q.cluster, commit.To-1, commit.Moment)
+	if commit.Cluster != q.cluster || cut == nil || cut.ByStop || cut.Order > resumed.Order {
+		return nil, 0
+	}
+	change := q.ofTopic.Last(cut.Moment, timeline.DesiredChanged.On(q.cluster))
+	state := q.ofPart.Last(cut.Moment, timeline.StateStored.On(q.cluster))
+	if change == nil || change.Desired != record.WantMirroring || state == nil || state.State != record.Preparing {
+		return nil, 0
+	}
+	return q.behind(change), cut.From
 }
 
 // whyNotSynced says why no sync had copied a commit when the group resumed. It returns "" if that is not known.

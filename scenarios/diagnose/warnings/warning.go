@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/lists"
 )
@@ -80,6 +81,8 @@ type Warning struct {
 
 	Symptom string `json:"-"` // what is wrong with the statement
 	Detail  string `json:"-"` // the facts behind that, or ""
+
+	NotBefore result.Position `json:"-"` // a step that the harm has followed, and that may be later than the one on Line
 
 	Class      Class              `json:"-"`
 	AcceptedBy format.Expectation `json:"-"` // a final line that accepts it in this run, and is more exact than Excuse; or nil
