@@ -29,7 +29,7 @@ func TestARemedyKeepsThePurposeOfItsRunbook(t *testing.T) {
 		"disaster-omits-a-topic":             {command: withWarnings, exit: 1, want: omitsPay, unwanted: endTheFault},
 		"stop-typed-for-start":               {exit: 1, want: switchToWest},
 		"advised-start-lacks-sync":           {exit: 1, want: "if you mean to fail over to west, " + startAndSync},
-		"drill-moves-real-group":             {command: withWarnings, exit: 1, want: "; if the stop was no drill, move the group"},
+		"drill-moves-real-group":             {command: withWarnings, exit: 1, want: "; if line .* was no drill, move the group"},
 		"idle-drill-told-to-drop-the-switch": {exit: 1, want: switchToWest, unwanted: "remove this step"},
 		"precreated-topic-no-remedy":         {exit: 1, want: deletesOwn},
 	})

@@ -190,10 +190,10 @@ func (q *directions) writtenElsewhere(b expect.Breach, w *entry) cause {
 		c.kind, c.acceptable = c.kind+writer, failover != nil
 		return c
 	case failover == nil:
-		c = blame(produce, "it wrote to %s, where production does not end.", here).under(strayWrite)
+		c = blame(produce, "it wrote to %s, where production does not end.%s", here, q.finalProductionLine(b.On)).under(strayWrite)
 	case failover.Cluster == w.Cluster:
-		c = blame(produce, "it wrote to %s, which %v had promoted, but production does not end there and nothing mirrored the records.",
-			here, q.behind(failover)).under(strayWrite)
+		c = blame(produce, "it wrote to %s, which %v had promoted, but production does not end there and nothing mirrored the records.%s",
+			here, q.behind(failover), q.finalProductionLine(b.On)).under(strayWrite)
 		c = q.adviseFailback(c, b, w, failover)
 		c.acceptable = true
 	case cut == nil && q.clientsMoved(failover, w.Cluster, q.log.End()):
@@ -218,6 +218,16 @@ func (q *directions) writtenElsewhere(b expect.Breach, w *entry) cause {
 		c.client = produce.Writer() + " " + here
 	}
 	return c
+}
+
+// finalProductionLine returns a further sentence with the production line that has put production on cluster c. It returns "" if there
+// is none, or if a stop has followed it.
+func (q *directions) finalProductionLine(c id.Cluster) string {
+	named := q.steps.Last(q.log.End(), q.namesProduction())
+	if named == nil || named.Do.(*format.Production).On != q.name(c) || q.ofTopic.First(named.Moment, isStop) != nil {
+		return ""
+	}
+	return fmt.Sprintf(" Production ends on %s because of %v.", q.name(c), named)
 }
 
 // failedFailback returns the stop that was to bring production back before the write w, or nil. failover may be nil.

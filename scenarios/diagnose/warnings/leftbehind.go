@@ -1,6 +1,7 @@
 package warnings
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -8,6 +9,8 @@ import (
 	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/wording"
@@ -197,7 +200,8 @@ func describeMissed(missed, read int64, topics string) string {
 // running cluster too.
 func (g *groups) moveOrRetire(m member) string {
 	group, cluster := g.run.Layout().Names.Node(m.group), g.run.Layout().Names.Cluster(m.Cluster)
-	move := "move the group with a `consume` on the promoted cluster"
+	stop, promoted := g.failoverOf(m.Partition)
+	move := "move the group with a `consume` on " + promoted
 	if g.run.Ledger().Metadata.Nodes[m.group].Down {
 		move = fmt.Sprintf("add `fault heal %s` and %s", group, move)
 	}
@@ -208,7 +212,21 @@ func (g *groups) moveOrRetire(m member) string {
 	case m.crash != nil || g.clusterIsDown(m.Cluster):
 		retire += " before the crash of " + cluster
 	}
-	return "if the stop was no drill, " + move + ", or " + retire
+	return "if " + stop + " was no drill, " + move + ", or " + retire
+}
+
+// failoverOf names the cluster on which the production of p ends, and the step that has promoted it, as far as they are known.
+func (g *groups) failoverOf(p id.Partition) (stop, promoted string) {
+	stop, promoted = "the stop", "the promoted cluster"
+	report := g.run.Ledger().LossReport(p)
+	if report.Authority == ledger.NoCluster || len(report.Candidates) > 0 {
+		return stop, promoted
+	}
+	intent := g.run.timeline.Mirrors.IntentOf(topicOn{Cluster: report.Authority, Topic: p.Topic})
+	if intent.Desired == record.WantStopped {
+		stop = cmp.Or(result.Cite(intent.AskedBy), stop)
+	}
+	return stop, g.run.Layout().Names.Cluster(report.Authority)
 }
 
 func (g *groups) clusterIsDown(c id.Cluster) bool {
