@@ -31,6 +31,10 @@ func (ls *losses) checkLostRecords() {
 	d := detailed("has lost or skipped records that no line accepts", firstAndCount(losses), "remove the cause of the loss")
 	d.ruledOutBy = format.NoLoss{}
 	if line, ok := ls.run.Losses().LineThatAllowsAll(); ok {
+		table := ls.run.table()
+		for i, a := range line.Allowances {
+			line.Allowances[i].Category = table.CategoryToAllow(a.Category, a.TP)
+		}
 		d.acceptedBy = line
 	}
 	ls.warn.harm(RecordsLost, 0, "scenario "+ls.run.Layout().Scenario.Name, d)
