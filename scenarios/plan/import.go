@@ -184,7 +184,7 @@ func readRunning(ctx context.Context, source, mirror *importSide, sample time.Du
 				s.down = true
 				s.Gap("", fmt.Sprintf("every broker is taken to be down, since %.200v: check that from the mirror's brokers", err))
 			case err != nil:
-				want := "a running broker, with its TLS and SASL settings in " + s.flag + "-config" +
+				want := "a running broker" + when(!errors.Is(err, admin.ErrSilent), ", with its TLS and SASL settings in "+s.flag+"-config") +
 					when(s == source, "; for a dead source, no --source-bootstrap and --state FAILED")
 				if errors.Is(err, admin.ErrAdvertised) {
 					want = "a listener whose advertised.listeners lead from this machine to its own brokers; or saved output in " + s.flag

@@ -33,7 +33,7 @@ func TestAdvertisedAddresses(t *testing.T) {
 	readings := 0
 	replaced := tampered(t, func(r *kmsg.MetadataResponse) {
 		readings++
-		if r.ClusterID = new("east"); readings > 2 {
+		if r.ClusterID = new("east"); readings > 3 {
 			r.ClusterID = new("north")
 		}
 	})

@@ -19,13 +19,26 @@ var backoff = 100 * time.Millisecond // before the first retry
 
 var errNoReply = errors.New("missing from the reply")
 
-// retriable reports whether another attempt may succeed. Kafka decides that for its error codes. A request that got no reply is
+// retrial says when a request is repeated. A request about several keys takes the highest value among them.
+type retrial int
+
+const (
+	never  retrial = iota
+	atOnce         // a broker is silent: the next attempt goes to another one, or fails without waiting
+	afterBackoff
+)
+
+// retrialAfter tells whether another attempt may succeed. Kafka decides that for its error codes. A request that got no reply is
 // always retried, and one whose reply lacks an entry never.
-func retriable(err error) bool {
-	if code, ok := errors.AsType[*kerr.Error](err); ok {
-		return code.Retriable
+func retrialAfter(err error) retrial {
+	code, coded := errors.AsType[*kerr.Error](err)
+	switch {
+	case err == nil, errors.Is(err, errNoReply), coded && !code.Retriable:
+		return never
+	case timedOut(err):
+		return atOnce
 	}
-	return err != nil && err != errNoReply
+	return afterBackoff
 }
 
 // tooLarge reports whether kgo refused a reply for its size, which may be 100 MiB. That error has no type.
@@ -33,16 +46,27 @@ func tooLarge(err error) bool {
 	return err != nil && strings.Contains(err.Error(), "invalid large response size")
 }
 
-// retry repeats an attempt while it asks for that. It is the only retry loop: kgo's own is off.
-// No retry begins after requestTimeout, so a broker that hangs is waited for once.
-func retry(ctx context.Context, attempt func() (again bool)) {
-	deadline := time.Now().Add(requestTimeout)
-	for retries := 0; ; retries++ {
-		again := attempt()
-		if !again || retries == maxRetries || ctx.Err() != nil || time.Now().After(deadline) {
+// retry repeats an attempt while it asks for that. kgo's own retries are off, except that it opens a second connection if a new one fails.
+// No backoff begins after requestTimeout, which starts again when a broker falls silent: that wait costs the other brokers no retry.
+// kgo takes turns among all brokers, so each silent one may use up an attempt.
+func (c *Client) retry(ctx context.Context, attempt func() retrial) {
+	deadline, silent := time.Now().Add(requestTimeout), c.connections.countSilent()
+	for backoffs, detours := 0, 0; ; {
+		next := attempt()
+		if n := c.connections.countSilent(); n > silent {
+			deadline, silent = time.Now().Add(requestTimeout), n
+		}
+		switch {
+		case ctx.Err() != nil:
+			return
+		case next == atOnce && detours < maxRetries+silent:
+			detours++
+		case next == afterBackoff && backoffs < maxRetries && time.Now().Before(deadline):
+			time.Sleep(backoff << backoffs)
+			backoffs++
+		default:
 			return
 		}
-		time.Sleep(backoff << retries)
 	}
 }
 
@@ -63,17 +87,17 @@ func askInPages[K comparable](ctx context.Context, r *reading, what string, keys
 	}
 	errs := map[K]error{}
 	pending := slices.Clone(keys)
-	retry(ctx, func() bool {
+	r.retry(ctx, func() (next retrial) {
 		for page := range slices.Chunk(pending, pageSize) {
 			for k, err := range sendPage(page, send) {
-				errs[k] = err
+				errs[k], next = err, max(next, retrialAfter(err))
 				if tooLarge(err) {
 					pageSize = min(pageSize, (len(page)+1)/2)
 				}
 			}
 		}
-		pending = slices.DeleteFunc(pending, func(k K) bool { return !retriable(errs[k]) })
-		return len(pending) > 0
+		pending = slices.DeleteFunc(pending, func(k K) bool { return retrialAfter(errs[k]) == never })
+		return next
 	})
 	for _, k := range keys {
 		if errs[k] != nil {
@@ -107,7 +131,7 @@ func sendPage[K comparable](page []K, send sender[K]) map[K]error {
 
 // unread records that a fact about a subject is missing.
 func (r *reading) unread(subject, what string, err error) {
-	cause := err.Error()
+	cause := plainly(err).Error()
 	if code, ok := errors.AsType[*kerr.Error](err); ok {
 		cause = code.Message
 	}

@@ -108,9 +108,9 @@ func TestOfflineLogDirectory(t *testing.T) {
 
 func TestARequestIsRetriedFiveTimes(t *testing.T) {
 	attempts := 0
-	retry(t.Context(), func() bool {
+	(&Client{connections: &connections{}}).retry(t.Context(), func() retrial {
 		attempts++
-		return true
+		return afterBackoff
 	})
 	if attempts != 6 {
 		t.Errorf("%d attempts, want the first and five retries", attempts)

@@ -31,10 +31,11 @@ var dialer = &net.Dialer{Timeout: 10 * time.Second} // the default of socket.con
 
 // Client reads one cluster.
 type Client struct {
-	client   *kgo.Client
-	admin    *kadm.Client
-	unprobed []string // the bootstrap servers, until one has accepted a connection
-	id       string   // of the cluster that answered first
+	client      *kgo.Client
+	admin       *kadm.Client
+	connections *connections
+	untried     []string // the bootstrap servers, until one has answered
+	id          string   // of the cluster that answered first
 }
 
 // NewClient returns a client that closes when ctx ends. It does not connect. The path of the properties is empty for plaintext.
@@ -43,45 +44,108 @@ func NewClient(ctx context.Context, bootstrap []string, properties string) (_ *C
 		return nil, errors.New("no bootstrap server")
 	}
 	var opts []kgo.Opt
+	conns := &connections{open: dialer.DialContext, silent: map[string]error{}}
 	if properties != "" {
-		if opts, err = securityOptions(properties); err != nil {
+		if opts, conns.open, err = securityOptions(properties); err != nil {
 			return nil, err
 		}
 	}
 	versions := kversion.V3_9_0() // later request versions name topics by id
 	versions.SetMaxKeyVersion(kmsg.DescribeTopicPartitions.Int16(), 0)
 	client, err := kgo.NewClient(append(opts, kgo.SeedBrokers(bootstrap...), kgo.ClientID("mirrorsim"), kgo.DisableClientMetrics(),
-		kgo.MaxVersions(versions), kgo.RequestTimeoutOverhead(requestTimeout),
+		kgo.MaxVersions(versions), kgo.RequestTimeoutOverhead(requestTimeout), kgo.Dialer(conns.dial), kgo.WithHooks(conns),
 		kgo.RequestRetries(0), kgo.MetadataMinAge(time.Second))...)
 	if err != nil {
 		return nil, err
 	}
 	context.AfterFunc(ctx, client.Close)
-	return &Client{client: client, admin: kadm.NewClient(client), unprobed: bootstrap}, nil
+	return &Client{client: client, admin: kadm.NewClient(client), connections: conns, untried: bootstrap}, nil
 }
 
-// probe connects to every bootstrap server, and starts from the first that accepts. It alone decides that a cluster is silent.
-func (c *Client) probe(ctx context.Context, dial func(context.Context, string, string) (net.Conn, error)) error {
-	servers, errs, dials := c.unprobed, make([]error, len(c.unprobed)), new(sync.WaitGroup)
-	for i, address := range servers {
-		dials.Go(func() {
-			conn, err := dial(ctx, "tcp", address)
-			if errs[i] = err; err == nil {
-				_ = conn.Close()
+// bootstrap asks all bootstrap servers at once, and starts from the first that lists a broker. It alone decides that a cluster is down.
+func (c *Client) bootstrap(ctx context.Context) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	errs := make([]error, len(c.untried))
+	var requests sync.WaitGroup
+	for i, server := range c.untried {
+		requests.Go(func() {
+			if errs[i] = c.greet(ctx, server); errs[i] == nil {
+				cancel()
 			}
 		})
 	}
-	dials.Wait()
-	if i := slices.Index(errs, nil); i >= 0 {
-		c.unprobed = nil
-		return c.client.UpdateSeedBrokers(servers[i:]...)
+	requests.Wait()
+	i := slices.Index(errs, nil)
+	if i < 0 {
+		return bootstrapError(errs)
+	}
+	server := c.untried[i]
+	c.untried = nil
+	return c.client.UpdateSeedBrokers(server)
+}
+
+var errNoBrokers = errors.New("it lists no broker")
+
+// greet returns nil if a bootstrap server lists a broker. One that cannot be connected to is not retried.
+// It needs a client of its own, because kgo cannot send a request to a chosen bootstrap server.
+func (c *Client) greet(ctx context.Context, address string) error {
+	server, err := kgo.NewClient(append(slices.Clone(c.client.Opts()), kgo.SeedBrokers(address), kgo.WithContext(ctx))...)
+	if err != nil {
+		return err
+	}
+	defer server.Close()
+	var reply *kmsg.MetadataResponse
+	c.retry(ctx, func() retrial {
+		if reply, err = brokersRequest().RequestWith(ctx, server); dialFailed(err) {
+			return never
+		}
+		return retrialAfter(err)
+	})
+	if err == nil && len(reply.Brokers) == 0 {
+		return errNoBrokers
+	}
+	return err
+}
+
+// brokersRequest asks for the cluster id and the brokers only.
+func brokersRequest() *kmsg.MetadataRequest {
+	request := kmsg.NewPtrMetadataRequest()
+	request.Topics = []kmsg.MetadataRequestTopic{} // nil means all
+	return request
+}
+
+// bootstrapError explains why no bootstrap server gave metadata, from the one that got furthest.
+func bootstrapError(errs []error) error {
+	accepted := slices.DeleteFunc(slices.Clone(errs), dialFailed)
+	if i := slices.IndexFunc(accepted, func(err error) bool { return !timedOut(err) }); i >= 0 {
+		return noMetadata(accepted[i])
+	}
+	if len(accepted) > 0 {
+		return noMetadata(accepted[0])
 	}
 	for _, err := range errs {
-		if !silent(err) {
-			return fmt.Errorf("%w, which does not show that the cluster is down: check the address", err)
+		if op, _ := errors.AsType[*net.OpError](err); !silent(op) {
+			return fmt.Errorf("%w, which does not show that the cluster is down: check the address", op)
 		}
 	}
-	return fmt.Errorf("%w: %w", ErrNoAnswer, errs[0])
+	op, _ := errors.AsType[*net.OpError](errs[0])
+	return fmt.Errorf("%w: %w", ErrNoAnswer, op)
+}
+
+// noMetadata explains the error of a server that has accepted the connection.
+func noMetadata(err error) error {
+	if errors.Is(err, ErrSilent) {
+		return fmt.Errorf("%w, although it accepted the connection", plainly(err))
+	}
+	return fmt.Errorf("a server accepted the connection but gave no metadata (%w): check security.protocol, the login and the "+
+		"certificates, and that the port is a broker's and not a controller's", err)
+}
+
+// dialFailed reports whether no TCP connection was made.
+func dialFailed(err error) bool {
+	op, ok := errors.AsType[*net.OpError](err)
+	return ok && op.Op == "dial"
 }
 
 // silent reports whether a connection failed as it does when a broker or its host is down. A dead host of the same subnet is
@@ -99,21 +163,20 @@ func silent(err error) bool {
 
 // metadata is the first request of a reading.
 func (c *Client) metadata(ctx context.Context) (m kadm.Metadata, err error) {
-	if c.unprobed != nil {
-		if err := c.probe(ctx, dialer.DialContext); err != nil {
+	if c.untried != nil {
+		if err := c.bootstrap(ctx); err != nil {
 			return m, err
 		}
 	}
-	retry(ctx, func() bool {
+	c.retry(ctx, func() retrial {
 		m, err = c.admin.Metadata(ctx)
-		return retriable(err)
+		return retrialAfter(err)
 	})
-	if op, ok := errors.AsType[*net.OpError](err); ok && op.Op == "dial" {
+	if dialFailed(err) {
 		return m, fmt.Errorf("a server that was up cannot be reached any more (%w): import again", err)
 	}
 	if err != nil || len(m.Brokers) == 0 {
-		return m, fmt.Errorf("a server accepted the connection but gave no metadata (%w): check security.protocol, the login and the "+
-			"certificates, and that the port is a broker's and not a controller's", cmp.Or(err, errors.New("it lists no broker")))
+		return m, noMetadata(cmp.Or(err, errNoBrokers))
 	}
 	if c.id = cmp.Or(c.id, m.Cluster); m.Cluster != c.id {
 		return m, fmt.Errorf("%w of a broker now leads to another cluster: %s, not %s", ErrAdvertised, m.Cluster, c.id)

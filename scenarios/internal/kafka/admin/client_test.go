@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// The dialer is a mock, so no name is looked up and no connection is made.
+// The dialer is a mock, so no name is looked up. The host "up" is a fake broker.
 func TestOnlySilenceMeansNoAnswer(t *testing.T) {
 	connect := func(err error) error {
 		return &net.OpError{Op: "dial", Addr: &net.TCPAddr{}, Err: os.NewSyscallError("connect", err)}
@@ -23,9 +23,12 @@ func TestOnlySilenceMeansNoAnswer(t *testing.T) {
 		"typo":        &net.OpError{Op: "dial", Err: &net.DNSError{IsNotFound: true}},
 		"dns-timeout": &net.OpError{Op: "dial", Err: &net.DNSError{IsTimeout: true}},
 	}
-	dial := func(_ context.Context, _, address string) (net.Conn, error) {
-		conn, _ := net.Pipe()
-		return conn, errs[strings.TrimSuffix(address, ".test:9092")]
+	up := FakeCluster(t, nil)
+	dial := func(ctx context.Context, network, address string) (net.Conn, error) {
+		if err := errs[strings.TrimSuffix(address, ".test:9092")]; err != nil {
+			return nil, err
+		}
+		return dialer.DialContext(ctx, network, up)
 	}
 	for hosts, want := range map[string]string{
 		"refused timeout dead": "down", "typo": "error", "dns-timeout": "error", "no-route": "error", "refused typo": "error",
@@ -33,7 +36,9 @@ func TestOnlySilenceMeansNoAnswer(t *testing.T) {
 	} {
 		servers := each(strings.Fields(hosts), func(host string) string { return host + ".test:9092" })
 		got := "up"
-		if err := must(NewClient(t.Context(), servers, "")).probe(t.Context(), dial); errors.Is(err, ErrNoAnswer) {
+		client := must(NewClient(t.Context(), servers, ""))
+		client.connections.open = dial
+		if err := client.bootstrap(t.Context()); errors.Is(err, ErrNoAnswer) {
 			got = "down"
 		} else if err != nil {
 			got = "error"

@@ -18,6 +18,9 @@
 //
 // # Unreachable brokers
 //
+// All bootstrap servers are asked at once, and the first that answers is used. A broker that lets a connection (10 s) or a request (30 s)
+// time out is not contacted again during the import. The facts that only it has are unknowns, which name its address.
+//
 // Each reading asks every broker for its cluster id at the address that it advertises. An address that cannot be reached is an unknown
 // in the plan. If none can, or if another cluster answers at one, the import exits with 2 and names the address.
 //

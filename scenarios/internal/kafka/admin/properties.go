@@ -38,36 +38,36 @@ const maxFileBytes = 16 << 20
 // continuation matches an escaped line end. Its group matches text whose backslashes do not continue a line.
 var continuation = regexp.MustCompile(`(?m)(^[ \t\f]*[#!].*|\\\\)|\\(?:\n[ \t\f]*|\z)`)
 
-// securityOptions returns the TLS and SASL options of a client properties file.
-func securityOptions(path string) (opts []kgo.Opt, err error) {
+// securityOptions returns the SASL option of a client properties file, and the dialer for its TLS settings.
+func securityOptions(path string) (opts []kgo.Opt, dial dialFunc, err error) {
 	c := &clientConfig{path: path}
 	if c.text, err = textfile.ReadFile(path, maxFileBytes); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	c.text, err = io.ReadAll(textfile.Text(bytes.NewReader(c.text)))
 	if undecodable, ok := errors.AsType[*textfile.Error](err); ok {
-		return nil, &format.SyntaxError{File: path, Line: undecodable.Line, Message: undecodable.Message}
+		return nil, nil, &format.SyntaxError{File: path, Line: undecodable.Line, Message: undecodable.Message}
 	}
 	c.text = []byte(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(c.text)))
 	// Java reads ISO 8859-1, and continues any line. The library continues only values.
 	loader := &properties.Loader{Encoding: properties.ISO_8859_1, DisableExpansion: true}
 	p, err := loader.LoadBytes(continuation.ReplaceAll(c.text, []byte("$1")))
 	if err != nil {
-		return nil, &format.SyntaxError{File: path, Line: 1, Message: "not a Java properties file, or one with a malformed escape"}
+		return nil, nil, &format.SyntaxError{File: path, Line: 1, Message: "not a Java properties file, or one with a malformed escape"}
 	}
 	c.values = p.Map()
 	if c.get("config.providers") != "" {
-		return nil, c.errorAt("config.providers", "is not supported: write the values into the file")
+		return nil, nil, c.errorAt("config.providers", "is not supported: write the values into the file")
 	}
 	protocol, err := c.choice("security.protocol", "PLAINTEXT", "PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL")
-	opts = []kgo.Opt{kgo.SASL(), kgo.Dialer(dialer.DialContext)} // plaintext
+	opts, dial = []kgo.Opt{kgo.SASL()}, dialer.DialContext // plaintext
 	if err == nil && strings.HasPrefix(protocol, "SASL") {
 		opts[0], err = c.sasl()
 	}
 	if err == nil && strings.HasSuffix(protocol, "SSL") {
-		opts[1], err = c.tls()
+		dial, err = c.tls()
 	}
-	return opts, cmp.Or(err, c.checkNames(p.Keys()))
+	return opts, dial, cmp.Or(err, c.checkNames(p.Keys()))
 }
 
 // securityProperties are the accepted names. The last two have no effect: like Kafka by default, Go offers TLS 1.2 and 1.3.
@@ -151,7 +151,7 @@ func (c *clientConfig) sasl() (kgo.Opt, error) {
 	return kgo.SASL(plain.Auth{User: user, Pass: password}.AsMechanism()), nil
 }
 
-func (c *clientConfig) tls() (kgo.Opt, error) {
+func (c *clientConfig) tls() (dialFunc, error) {
 	config := &tls.Config{}
 	key, text, err := c.store("ssl.truststore", "certificates")
 	if err != nil {
@@ -173,14 +173,14 @@ func (c *clientConfig) tls() (kgo.Opt, error) {
 		config.Certificates = []tls.Certificate{pair}
 	}
 	algorithm, set := c.values["ssl.endpoint.identification.algorithm"]
-	return kgo.Dialer(func(ctx context.Context, network, address string) (net.Conn, error) {
+	return func(ctx context.Context, network, address string) (net.Conn, error) {
 		config := config.Clone()
 		config.ServerName, _, _ = net.SplitHostPort(address) // the dialer reports a malformed one
 		config.InsecureSkipVerify, config.VerifyConnection = true, func(s tls.ConnectionState) error {
 			return verify(s.PeerCertificates, config.RootCAs, config.ServerName, set && strings.TrimSpace(algorithm) == "")
 		}
 		return (&tls.Dialer{NetDialer: dialer, Config: config}).DialContext(ctx, network, address)
-	}), nil
+	}, nil
 }
 
 // verify replaces Go's check with Java's: the chain is checked even if the host name is not, and a certificate without DNS names

@@ -81,7 +81,7 @@ func TestRefusedProperties(t *testing.T) {
 		{"config.providers=file\n", "config.providers is not supported"},
 		{"password=hunter2\\uZZ", "malformed escape"},
 	} {
-		_, err := securityOptions(WriteFile(t, "client.properties", c.text))
+		_, _, err := securityOptions(WriteFile(t, "client.properties", c.text))
 		if err == nil || !strings.Contains(err.Error(), c.want) || strings.Contains(strings.ToLower(err.Error()), "hunter2") {
 			t.Errorf("got %v, want %q", err, c.want)
 		}
@@ -95,7 +95,7 @@ func TestIgnoredProperties(t *testing.T) {
 		"security.protocol=SSL\nssl.cipher.suites=",
 		"ssl.key.passwordhunter2",
 	} {
-		if _, err := securityOptions(WriteFile(t, "client.properties", text)); err != nil {
+		if _, _, err := securityOptions(WriteFile(t, "client.properties", text)); err != nil {
 			t.Errorf("%q: %v", text, err)
 		}
 	}
@@ -125,7 +125,7 @@ func TestPasswordsAreReadAsJavaDoes(t *testing.T) {
 			"sasl.mechanism PLAIN\r\n" +
 			"sasl.jaas.config=M required \\\r\n  username=ops \\\n  password=" +
 			written + ";\\"
-		client := must(kgo.NewClient(append(must(securityOptions(WriteFile(t, "p", text))), kgo.SeedBrokers(ClosedPort(t)))...))
+		client := must(NewClient(t.Context(), []string{ClosedPort(t)}, WriteFile(t, "p", text))).client
 		_, sent, err := client.OptValue(kgo.SASL).([]sasl.Mechanism)[0].Authenticate(t.Context(), "")
 		if client.Close(); err != nil || string(sent) != "\x00ops\x00"+want {
 			t.Errorf("%s: sent %q (%v)", written, sent, err)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
 	"github.com/twmb/franz-go/pkg/kversion"
 
@@ -25,6 +26,15 @@ type reading struct {
 	running []string             // the brokers, as broker names them
 	led     []snapshot.Partition // those that have a leader, without those of internal topics
 	shrunk  []snapshot.Partition // those with a replica outside the ISR, which alone can have eligible leader replicas
+
+	reachable []*kgo.Broker // those that answered at the start of the reading
+	turn      int           // of nextBroker
+}
+
+// nextBroker takes turns among the reachable brokers, for a request that any broker can answer. kgo would pick the others too.
+func (r *reading) nextBroker() *kgo.Broker {
+	r.turn++
+	return r.reachable[r.turn%len(r.reachable)]
 }
 
 // namesPerPage bounds the topics or groups of a request whose reply grows with each of them.
@@ -103,11 +113,9 @@ func (r *reading) checkAdvertised(ctx context.Context, brokers kadm.BrokerDetail
 	var requests sync.WaitGroup
 	for i, b := range brokers {
 		requests.Go(func() {
-			request := kmsg.NewPtrMetadataRequest()
-			request.Topics = []kmsg.MetadataRequestTopic{} // nil means all
-			retry(ctx, func() bool {
-				replies[i], errs[i] = request.RequestWith(ctx, r.client.Broker(int(b.NodeID)))
-				return retriable(errs[i])
+			r.retry(ctx, func() retrial {
+				replies[i], errs[i] = brokersRequest().RequestWith(ctx, r.client.Broker(int(b.NodeID)))
+				return retrialAfter(errs[i])
 			})
 		})
 	}
@@ -117,7 +125,7 @@ func (r *reading) checkAdvertised(ctx context.Context, brokers kadm.BrokerDetail
 	for i, b := range brokers {
 		address := net.JoinHostPort(b.Host, fmt.Sprint(b.Port))
 		if errs[i] != nil {
-			cause := fmt.Sprintf("%.80s, which cannot be reached (%.150v)", address, errs[i])
+			cause := fmt.Sprintf("%.80s, which cannot be reached (%.150v)", address, plainly(errs[i]))
 			r.Gap(broker(b.NodeID), "its advertised address is "+cause+": check the broker and its advertised.listeners, and import again")
 			unreachable = cmp.Or(unreachable, fmt.Errorf("%w of %s is %s", ErrAdvertised, broker(b.NodeID), cause))
 			continue
@@ -127,6 +135,7 @@ func (r *reading) checkAdvertised(ctx context.Context, brokers kadm.BrokerDetail
 				ErrAdvertised, broker(b.NodeID), address, id, r.ID)
 		}
 		reachable = append(reachable, address)
+		r.reachable = append(r.reachable, r.client.Broker(int(b.NodeID)))
 	}
 	if reachable == nil {
 		return fmt.Errorf("the bootstrap server answered, but %w; this is common behind Docker or a port-forward", unreachable)
@@ -206,17 +215,17 @@ func (r *reading) findHiddenTopics(ctx context.Context) {
 func (r *reading) readEligible(ctx context.Context) {
 	var versions *kmsg.ApiVersionsResponse
 	var err error
-	retry(ctx, func() bool {
+	r.retry(ctx, func() retrial {
 		versions, err = kmsg.NewPtrApiVersionsRequest().RequestWith(ctx, r.client)
-		return retriable(err)
+		return retrialAfter(err)
 	})
 	if err == nil && versions.ErrorCode == 0 && !kversion.FromApiVersionsResponse(versions).HasKey(kmsg.DescribeTopicPartitions.Int16()) {
 		return
 	}
 	describePartitions := func(_ []snapshot.Partition, accept func(snapshot.Partition, error) bool) (topicErr error) {
-		request := kmsg.NewPtrDescribeTopicPartitionsRequest()
+		request, asked := kmsg.NewPtrDescribeTopicPartitionsRequest(), r.nextBroker()
 		for page := 0; page == 0 || request.Cursor != nil && page < len(r.led)+len(r.shrunk)+len(r.Topics); page++ { // a cursor may not advance
-			reply, err := request.RequestWith(ctx, r.client)
+			reply, err := request.RequestWith(ctx, asked)
 			if err != nil {
 				return err
 			}
@@ -245,7 +254,7 @@ func (r *reading) readConfigs(ctx context.Context) {
 			resource := kmsg.DescribeConfigsRequestResource{ResourceType: kmsg.ConfigResourceTypeTopic, ResourceName: name}
 			request.Resources = append(request.Resources, resource)
 		}
-		reply, err := request.RequestWith(ctx, r.client)
+		reply, err := request.RequestWith(ctx, r.nextBroker())
 		if err != nil {
 			return err
 		}

@@ -83,7 +83,7 @@ func TestTrustStoresThatKafkaLoads(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			text := "security.protocol=SSL\nssl.truststore.location=testdata/" + c.file + "\nssl.truststore.password=" + c.password
-			_, err := securityOptions(WriteFile(t, "p", text))
+			_, _, err := securityOptions(WriteFile(t, "p", text))
 			if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
 				t.Errorf("got %v, want %q", err, c.want)
 			}
@@ -100,10 +100,10 @@ func TestPropertiesAndPEMInUTF16(t *testing.T) {
 	encode := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String
 	store := WriteFile(t, "ca.pem", must(encode(string(must(os.ReadFile("testdata/ca.pem"))))))
 	text := "security.protocol=SSL\r\nssl.truststore.location=" + filepath.ToSlash(store) + "\r\n"
-	if _, err := securityOptions(WriteFile(t, "p", must(encode(text)))); err != nil {
+	if _, _, err := securityOptions(WriteFile(t, "p", must(encode(text)))); err != nil {
 		t.Error(err)
 	}
-	_, err := securityOptions(WriteFile(t, "p", must(encode(text+"ssl.keystore.type=\x00"))))
+	_, _, err := securityOptions(WriteFile(t, "p", must(encode(text+"ssl.keystore.type=\x00"))))
 	if err == nil || !strings.Contains(err.Error(), "p:3: the file has a NUL byte") {
 		t.Errorf("got %v, want the NUL byte of line 3", err)
 	}
