@@ -121,6 +121,8 @@ type Setting struct {
 	Duration *id.Duration // one of Duration and Number is set
 	Number   *int64
 	Min, Max int64 // what it may be, both included: of a Duration in microseconds
+
+	zeroIsOff bool // 0 is accepted too
 }
 
 // Bounds of settings: a topic has at most as many partitions as a scenario's topic statement may give it, a stored state counts
@@ -132,11 +134,29 @@ const (
 	maxDuration   = id.Duration(1 << 53)
 )
 
+// minInterval bounds the times after which something is repeated or tried again. The cost of a run grows with their inverse.
+const minInterval = 10 * id.Millisecond
+
+// interval is the row of a time after which something is repeated or tried again.
+func interval(key, doc string, p *id.Duration) Setting {
+	return Setting{Key: key, Doc: doc, Duration: p, Min: int64(minInterval), Max: int64(maxDuration)}
+}
+
+// optionalInterval is the row of an interval that 0 turns off.
+func optionalInterval(key, doc string, p *id.Duration) Setting {
+	row := interval(key, doc, p)
+	row.zeroIsOff = true
+	return row
+}
+
+// deadline is the row of a time that passes once.
+func deadline(key, doc string, p *id.Duration) Setting {
+	return Setting{Key: key, Doc: doc, Duration: p, Min: 1, Max: int64(maxDuration)}
+}
+
 // Table is every setting of s, in a fixed order, by pointer.
 func (s *Settings) Table() []Setting {
-	d := func(key, doc string, p *id.Duration) Setting {
-		return Setting{Key: key, Doc: doc, Duration: p, Min: 1, Max: int64(maxDuration)}
-	}
+	d := interval
 	n := func(key, doc string, p *int64, most int64) Setting {
 		return Setting{Key: key, Doc: doc, Number: p, Min: 1, Max: most}
 	}
@@ -150,8 +170,8 @@ func (s *Settings) Table() []Setting {
 		d("fetch-max-wait", "how long a leader holds an empty fetch", &s.FetchMaxWait),
 		d("fetch-timeout", "how soon followers and mirrors notice a dead peer or a lost message; they wait 30s for a slow one", &s.FetchTimeout),
 		d("request-timeout", "request.timeout.ms", &s.RequestTimeout),
-		d("delivery-timeout", "delivery.timeout.ms", &s.DeliveryTimeout),
-		d("max-block", "max.block.ms", &s.MaxBlock),
+		deadline("delivery-timeout", "delivery.timeout.ms", &s.DeliveryTimeout),
+		deadline("max-block", "max.block.ms", &s.MaxBlock),
 		d("retry-backoff", "retry.backoff.ms", &s.RetryBackoff),
 		d("retry-backoff-max", "retry.backoff.max.ms", &s.RetryBackoffMax),
 		d("metadata-max-age", "metadata.max.age.ms", &s.MetadataMaxAge),
@@ -177,7 +197,7 @@ func (s *Settings) Table() []Setting {
 		n("producer-id-block", "producer ids that a broker reserves at once", &s.ProducerIdBlock, maxNumber),
 		from0("timer-quantum", "rounds timers to multiples of this, for explore; 0: off", &s.TimerQuantum),
 		from0("timer-lead", "with timer-quantum, how early a timer may fire; 0: no limit", &s.TimerLead),
-		from0("long-poll-timeout",
+		optionalInterval("long-poll-timeout",
 			"replaces fetch-timeout for a fetch that the leader may hold; 0us: fetch-timeout",
 			&s.LongPollTimeout),
 		{
@@ -186,9 +206,11 @@ func (s *Settings) Table() []Setting {
 			Number: &s.EligibleReplicas,
 			Max:    1,
 		},
-		from0("retention-check", "interval at which records, tombstones, markers and group offsets expire; 0s: never", &s.RetentionCheck),
-		d("offsets-retention", "offsets.retention.minutes", &s.OffsetsRetention),
-		d("full-disk-halt", "how long a broker with a full disk refuses appends before it halts", &s.FullDiskHalt),
+		optionalInterval("retention-check",
+			"interval at which records, tombstones, markers and group offsets expire; 0s: never",
+			&s.RetentionCheck),
+		deadline("offsets-retention", "offsets.retention.minutes", &s.OffsetsRetention),
+		deadline("full-disk-halt", "how long a broker with a full disk refuses appends before it halts", &s.FullDiskHalt),
 		d("high-watermark-checkpoint", "replica.high.watermark.checkpoint.interval.ms", &s.HighWatermarkCheckpoint),
 		{Key: "settle", Doc: "1: the run settles after its last step, as a runbook does by default", Number: &s.Settle, Max: 1},
 		{
@@ -217,7 +239,8 @@ func (s *Settings) Set(key, value string) error {
 func (row *Setting) set(value string) error {
 	if row.Duration != nil {
 		d, err := id.ParseDuration(value)
-		if err != nil || int64(d) < row.Min || int64(d) > row.Max {
+		off := row.zeroIsOff && d == 0
+		if err != nil || int64(d) < row.Min && !off || int64(d) > row.Max {
 			return fmt.Errorf("setting %s takes a time of %v to %v, such as 500ms or 2s, not %q", row.Key, id.Duration(row.Min),
 				id.Duration(row.Max), value)
 		}

@@ -18,14 +18,14 @@ func TestEverySettingCanBeSet(t *testing.T) {
 			value, number = "0", 0
 		}
 		if row.Duration != nil {
-			value = "3ms"
+			value = "30ms"
 		}
 		if err := s.Set(row.Key, value); err != nil {
 			t.Fatal(err)
 		}
 		for j, now := range s.Table() {
 			switch {
-			case i == j && now.Duration != nil && *now.Duration != 3*id.Millisecond, i == j && now.Number != nil && *now.Number != number:
+			case i == j && now.Duration != nil && *now.Duration != 30*id.Millisecond, i == j && now.Number != nil && *now.Number != number:
 				t.Errorf("%s is not what it was set to", row.Key)
 			case i != j && now.Duration != nil && *now.Duration != *fresh.Table()[j].Duration:
 				t.Errorf("setting %s changed %s", row.Key, now.Key)
@@ -40,10 +40,14 @@ func TestBadSettings(t *testing.T) {
 	for _, c := range []struct{ key, value, want string }{
 		{"no-such", "1s", `no setting is called "no-such"; there are broker-heartbeat`},
 		{"fetch-max-wait", "5", "such as 500ms"},
-		{"fetch-max-wait", "0s", "of 1us to "},
+		{"fetch-max-wait", "0s", "of 10ms to "},
+		{"broker-heartbeat", "1us", "of 10ms to "},
+		{"metadata-refresh", "9999us", "of 10ms to "},
+		{"retention-check", "1us", "of 10ms to "},
+		{"long-poll-timeout", "1us", "of 10ms to "},
 		{"max-in-flight", "0", "of 1 to 2147483647"},
 		{"max-in-flight", "1s", "a whole number"},
-		{"fetch-max-wait", "9999999999999h", "a time of 1us to 9007199254740992us, such as"},
+		{"fetch-max-wait", "9999999999999h", "a time of 10ms to 9007199254740992us, such as"},
 		{"producer-id-block", "9007199254740992", "a whole number of 1 to 2147483647"},
 		{"state-partitions", "1001", "of 1 to 1000"},
 		{"transaction-partitions", "1001", "of 1 to 1000"},
@@ -72,7 +76,7 @@ func TestBoundsOfSettings(t *testing.T) {
 			text = func(v int64) string { return id.Duration(v).String() }
 			now = (*int64)(row.Duration)
 		}
-		if *now < row.Min || *now > row.Max {
+		if off := row.zeroIsOff && *now == 0; *now < row.Min && !off || *now > row.Max {
 			t.Errorf("the default of %s is %d, not of %d to %d", row.Key, *now, row.Min, row.Max)
 		}
 		for _, v := range []int64{row.Min, row.Max} {
@@ -80,5 +84,12 @@ func TestBoundsOfSettings(t *testing.T) {
 				t.Errorf("%s=%s: %v, and it is %d", row.Key, text(v), err, *now)
 			}
 		}
+	}
+}
+
+func TestZeroTurnsAnOptionalIntervalOff(t *testing.T) {
+	s := Default()
+	if err := s.Set("retention-check", "0s"); err != nil || s.RetentionCheck != 0 {
+		t.Errorf("%v, and it is %v", err, s.RetentionCheck)
 	}
 }

@@ -37,7 +37,7 @@ func TestMalformedFiles(t *testing.T) {
 		{"option of a decision", "scenario a\nset marker=ofset", `x.scn:2: "marker=ofset": unknown option; accepted: none, offset, epoch, epoch-and-offset`},
 		{"form of set", "scenario a\nset marker", `x.scn:2: "marker": not of the form DECISION=OPTION; accepted: DECISION=OPTION`},
 		{"decision twice", "scenario a\nset marker=none\nset d1=epoch", `x.scn:3: "d1": this decision is already set`},
-		{"setting value", "scenario a\nsetting replica-lag=5", `x.scn:2: "replica-lag=5": setting replica-lag takes a time of 1us to 9007199254740992us, such as 500ms or 2s, not "5"`},
+		{"setting value", "scenario a\nsetting replica-lag=5", `x.scn:2: "replica-lag=5": setting replica-lag takes a time of 10ms to 9007199254740992us, such as 500ms or 2s, not "5"`},
 		{"setting twice", "scenario a\nsetting checkpoint=5s\nsetting checkpoint=6s", `x.scn:3: "checkpoint": this setting is already set`},
 		{"cluster name", "scenario a\ncluster A_1 brokers=2",
 			`x.scn:2: "A_1": invalid cluster name; accepted: 1 to 63 letters, digits and inner dashes, such as A or us-east-1`},
