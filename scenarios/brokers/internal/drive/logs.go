@@ -66,15 +66,25 @@ func (p *partition) readFiles(broker int32) ([]*record.Batch, error) {
 // offsets returns the leader's log start offset, last stable offset and high watermark.
 // It takes them from a fetch, because ListOffsets withholds the last two while a new leader's high watermark lags (KIP-207).
 func (p *partition) offsets(ctx context.Context) (format.Log, error) {
-	const earliest = -2
-	res, err := (&kmsg.ListOffsetsRequest{ReplicaID: -1, Topics: []kmsg.ListOffsetsRequestTopic{{Topic: p.topic,
-		Partitions: []kmsg.ListOffsetsRequestTopicPartition{{Partition: p.Partition, CurrentLeaderEpoch: -1, Timestamp: earliest}},
-	}}}).RequestWith(ctx, p.leader())
+	start, err := p.logStart(ctx, p.leader())
 	if err != nil {
 		return format.Log{}, err
 	}
-	answer, err := p.fetch(ctx, res.Topics[0].Partitions[0].Offset, false)
+	answer, err := p.fetch(ctx, start, false)
 	return format.Log{Start: answer.LogStartOffset, LastStable: answer.LastStableOffset, HighWatermark: answer.HighWatermark}, err
+}
+
+// logStart asks a broker for the first offset that can be fetched.
+func (p *partition) logStart(ctx context.Context, broker kmsg.Requestor) (int64, error) {
+	const earliest = -2
+	res, err := (&kmsg.ListOffsetsRequest{ReplicaID: -1, Topics: []kmsg.ListOffsetsRequestTopic{{Topic: p.topic,
+		Partitions: []kmsg.ListOffsetsRequestTopicPartition{{Partition: p.Partition, CurrentLeaderEpoch: -1, Timestamp: earliest}},
+	}}}).RequestWith(ctx, broker)
+	if err != nil {
+		return 0, err
+	}
+	answer := res.Topics[0].Partitions[0]
+	return answer.Offset, kerr.ErrorForCode(answer.ErrorCode)
 }
 
 func (p *partition) fetch(ctx context.Context, offset int64, committed bool) (answer kmsg.FetchResponseTopicPartition, err error) {
