@@ -2,6 +2,9 @@ package main
 
 import (
 	"fmt"
+	"os"
+	"os/signal"
+	"syscall"
 
 	"mirrorsim/scenarios/history"
 	"mirrorsim/scenarios/runner"
@@ -17,6 +20,13 @@ func (f *runFlags) takeDown(command string, o *runner.Options) (put func() error
 	if err != nil {
 		return nil, nil, fmt.Errorf("--history: %w", err)
 	}
+	// The run may print to a closed pipe. That must not end the program while the temporary file exists.
+	brokenPipe := make(chan os.Signal, 1)
+	signal.Notify(brokenPipe, syscall.SIGPIPE)
+	drop = func() {
+		to.Discard()
+		signal.Stop(brokenPipe)
+	}
 	o.History = history.NewWriter(to, "mirrorsim "+runner.Version+": "+command)
 	return func() error {
 		err := o.History.Close()
@@ -27,5 +37,5 @@ func (f *runFlags) takeDown(command string, o *runner.Options) (put func() error
 			return fmt.Errorf("--history: %w", err)
 		}
 		return nil
-	}, to.Discard, nil
+	}, drop, nil
 }

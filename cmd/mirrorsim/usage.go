@@ -163,8 +163,16 @@ func refuseUnknown(root *cobra.Command) {
 }
 
 // interruptible calls run, whose context ends at Ctrl-C: it then prints what was done. A second one ends the program.
+// SIGTERM and SIGHUP do the same, so that run removes its temporary files. A closing terminal may send SIGHUP twice, so no SIGHUP
+// ends the program.
 func interruptible(c *cobra.Command, run func(ctx context.Context, out, diag io.Writer) error) error {
-	ctx, stop := signal.NotifyContext(c.Context(), syscall.SIGINT, syscall.SIGTERM)
+	ctx := c.Context()
+	if !signal.Ignored(syscall.SIGHUP) { // as it is under nohup
+		var release context.CancelFunc
+		ctx, release = signal.NotifyContext(ctx, syscall.SIGHUP)
+		defer release()
+	}
+	ctx, stop := signal.NotifyContext(ctx, syscall.SIGINT, syscall.SIGTERM)
 	defer stop()
 	context.AfterFunc(ctx, stop)
 	err := run(ctx, c.OutOrStdout(), c.ErrOrStderr())

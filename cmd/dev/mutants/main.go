@@ -46,7 +46,11 @@ func main() {
 	flag.Parse()
 	o.chosen = flag.Args()
 	flag.Visit(func(f *flag.Flag) { o.counted = o.counted || f.Name == "count" })
-	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGINT, syscall.SIGTERM)
+	signals := []os.Signal{syscall.SIGINT, syscall.SIGTERM}
+	if !signal.Ignored(syscall.SIGHUP) { // as it is under nohup
+		signals = append(signals, syscall.SIGHUP)
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), signals...)
 	context.AfterFunc(ctx, stop) // a second one ends the program
 	status, err := run(ctx, os.Stdout, os.Stderr, o)
 	if err != nil {
