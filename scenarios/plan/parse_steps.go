@@ -292,12 +292,29 @@ func stateOf(word string) record.State {
 
 // stop reads the groups or producers that a step stops. They stay stopped until they are moved.
 func (w *intent) stop(n *yaml.Node, s *Step, what string, names nameList) {
+	if n.Kind == yaml.MappingNode && len(n.Content) == 0 {
+		w.stopAll(n, s, what, names)
+		return
+	}
 	s.Names = w.indexes(n, what, names)
 	for _, i := range s.Names {
 		if w.stopped[application{what, i}] {
 			w.fail(n, names.names[i], "this "+what+" was stopped by a step above", "a "+what+" that runs")
 		}
 		w.stopped[application{what, i}] = true
+	}
+}
+
+// stopAll stops the groups or producers that still run.
+func (w *intent) stopAll(n *yaml.Node, s *Step, what string, names nameList) {
+	for _, i := range w.selected(n, nil, what, names) {
+		if !w.stopped[application{what, i}] {
+			s.Names = append(s.Names, i)
+		}
+		w.stopped[application{what, i}] = true
+	}
+	if len(s.Names) == 0 && len(names.names) > 0 {
+		w.fail(n, "", "every "+what+" was stopped by a step above")
 	}
 }
 

@@ -13,6 +13,8 @@ var shapes = map[string]string{
 	"a plan/producers": "{NAME: {cluster: CLUSTER, topics: [TOPIC], rate: RECORDS-A-SECOND}}",
 	"a plan/steps":     "[stop: {mirror: MIRROR}], one entry for each step",
 	"reset-offsets/to": "earliest, latest or {TOPIC: {PARTITION: OFFSET}}",
+	"stop-producers":   "[PRODUCER, PRODUCER], or {} for all",
+	"stop-groups":      "[GROUP, GROUP], or {} for all",
 	"from":             "CLUSTER",
 	"to":               "CLUSTER",
 	"cluster":          "CLUSTER",
