@@ -228,7 +228,7 @@ func splitLine(text string) (words []string, comment string, commented bool) {
 func (l *line) statement() {
 	w := l.words[0]
 	if !l.p.named && w != "scenario" {
-		l.fail(w, "the file must start with a scenario statement", "scenario NAME")
+		l.fail(textfile.WithoutValue(w), "the file must start with a scenario statement", "scenario NAME")
 		return
 	}
 	for _, s := range statements {

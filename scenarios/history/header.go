@@ -15,6 +15,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/textfile"
 )
 
 // Schema names the format and its version.
@@ -154,7 +155,7 @@ func parseHeader(line []byte) (*fileHeader, *format.SyntaxError) {
 	err := json.Unmarshal(line, &head)
 	const want = `{"schema":"` + Schema + `",...}`
 	if errors.As(err, new(*jsontext.SyntacticError)) {
-		word, _, _ := strings.Cut(string(line), " ")
+		word := textfile.WithoutValue(string(line))
 		return nil, problem(word, "the first line must be a JSON header ("+notAnObject(err).Message+")", want)
 	}
 	if err != nil {

@@ -42,8 +42,13 @@ func (r *reader) root(src []byte) *yaml.Node {
 		r.tooLarge(line)
 		return nil
 	}
+	if head := propertiesHead.Find(src); head != nil {
+		r.errs = append(r.errs, &format.SyntaxError{File: r.file, Line: bytes.Count(head, []byte("\n")) + 1,
+			Message: "this looks like a Java properties file", Want: []string{wantPlan}})
+		return nil
+	}
 	var doc yaml.Node
-	for decoder := yaml.NewDecoder(bytes.NewReader(textfile.HideYAMLVersion(src))); ; {
+	for decoder := yaml.NewDecoder(bytes.NewReader(textfile.HideYAMLVersion(jsonAsYAML(src)))); ; {
 		var next yaml.Node
 		if err := decoder.Decode(&next); errors.Is(err, io.EOF) {
 			break
@@ -63,6 +68,9 @@ func (r *reader) root(src []byte) *yaml.Node {
 	if doc.Content == nil {
 		r.errs = append(r.errs, &format.SyntaxError{File: r.file, Line: 1, Message: "the file is empty", Want: topKeys})
 		return nil
+	}
+	if top := doc.Content[0]; top.Kind == yaml.ScalarNode { // it may be the whole text of a file with secrets
+		top.Value = textfile.WithoutValue(top.Value)
 	}
 	if !r.resolve(doc.Content[0]) {
 		return nil
@@ -107,7 +115,7 @@ func lineBeyondLimit(src []byte) int {
 }
 
 func (r *reader) notYAML(src []byte, err error) {
-	e := &format.SyntaxError{File: r.file, Line: 1, Want: []string{"a plan as in docs/plans.md; mirrorsim plan --example prints one"},
+	e := &format.SyntaxError{File: r.file, Line: 1, Want: []string{wantPlan},
 		Message: "neither YAML nor JSON: " + strings.ReplaceAll(err.Error(), "\n", " ")}
 	var at *yaml.LoadError
 	if errors.As(err, &at) {

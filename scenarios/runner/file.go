@@ -119,7 +119,7 @@ func (r *fileReader) readRecording() error {
 	made, err := strconv.ParseUint(textfile.Clip(count), 10, 31)
 	switch {
 	case word != recordingHead:
-		return r.bad(word, "not a recording of this version", recordingHead)
+		return r.bad(textfile.WithoutValue(word), "not a recording of this version", recordingHead)
 	case !counted || strings.ContainsFunc(count, unicode.IsSpace):
 		return r.bad(rest, "the number of deviations is missing", deviationsWord+"N")
 	case err != nil:

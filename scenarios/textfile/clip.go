@@ -43,3 +43,12 @@ func Escape(name string) string {
 	}
 	return b.String()
 }
+
+// WithoutValue returns the key with which a text begins. An error quotes no more of a file that is of the wrong kind, because that may
+// be a properties file, whose values are secrets.
+func WithoutValue(text string) string {
+	if i := strings.IndexAny(text, "=: \t\f\r\n"); i >= 0 {
+		return text[:i]
+	}
+	return text
+}
