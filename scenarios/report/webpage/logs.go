@@ -138,6 +138,9 @@ func (t *trace) updateLogs(e *event.Event) {
 	} else if number, ok := t.numbers[e.Partition]; ok {
 		switch e.Kind {
 		case event.FetchAnswered, event.MirrorFetched:
+			if t.run.Ledger().Was.Resumed.First != nil { // a consumer has skipped records
+				t.updatePartition(t.Partitions[number], e)
+			}
 		case event.Appended, event.HighWatermark:
 			t.updateReplica(t.Partitions[number], e.Node, e)
 		default:

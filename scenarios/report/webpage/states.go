@@ -39,10 +39,14 @@ func (t *trace) markStale(e *event.Event) {
 			t.markSides(p)
 			t.markReplica(p, e.Node)
 		}
-	case event.IntentChanged, event.IntentSeen, event.ConfigChanged, event.TopicRemoved:
+	case event.IntentChanged, event.IntentSeen, event.ConfigChanged:
 		for _, p := range t.byTopic[e.Partition.Topic] {
 			t.markSides(p)
 			t.markReplica(p, e.Node)
+		}
+	case event.TopicRemoved:
+		for _, p := range t.byTopic[e.Partition.Topic] {
+			t.markWhole(p)
 		}
 	default:
 		t.markPartition(e)
