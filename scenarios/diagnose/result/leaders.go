@@ -2,6 +2,7 @@ package result
 
 import (
 	"cmp"
+	"slices"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
@@ -44,8 +45,8 @@ func (q *leaders) faulted(b expect.Breach, w *entry) cause {
 	c := blame(remover, "it left %s with a leader that lacks %s, and the mirror then truncated the copy on %s from offset %d to %d.",
 		q.name(b.Cluster), lacks, q.name(cut.Cluster), cut.To, cut.From)
 	deadline := remover
-	if down := q.leaderFault(removal); down != nil && down.Order > w.Order {
-		deadline = down // a pause is refused once the source has no leader
+	if down := q.leaderFaults(removal); down != nil && down[0].Order > w.Order {
+		deadline = down[0] // a pause is refused once the source has no leader
 	}
 	if deadline == nil || cut.To < removal.To || q.pauseAt(cut.Cluster, moment{Order: deadline.Order}) != nil {
 		return c
@@ -129,25 +130,52 @@ func (q *leaders) lostWithLeader(x ledger.LostRecord, w *entry, to id.Cluster, s
 			"`until same-log` compares only the leaders.", q.partitionOn(to), change.To), true
 }
 
-// deposer returns the election during which a leader was replaced, or else the fault that removed it, or nil.
+// deposer returns the election during which a leader was replaced, or else the step that removed it. It returns nil if that is not known.
 func (q *leaders) deposer(change *entry) *step {
 	election := timeline.Is(func(a *format.Elect) bool { return q.isPartition(a.Partition, change.Cluster) })
 	if s := q.log.During(change.Moment); s != nil && election(s) {
 		return s
 	}
-	return q.leaderFault(change)
+	candidates := q.leaderFaults(change)
+	reassignment := q.steps.Last(change.Moment, timeline.Is(func(a *format.Reassign) bool {
+		return q.isPartition(a.Partition, change.Cluster) && !slices.Contains(a.To, q.names.Node(change.OldLeader))
+	}))
+	if reassignment != nil && reassignment.Order > q.termBegan(change).Order {
+		candidates = append(candidates, reassignment)
+	}
+	return sole(candidates)
 }
 
-// leaderFault returns the last fault that can have removed the leader which a change has replaced, or nil.
-func (q *leaders) leaderFault(change *entry) *step {
-	return q.steps.Last(change.Moment, func(s *step) bool {
-		f := q.faults.FaultOn(s, change.Cluster, change.Moment)
-		if f == nil {
-			return false
+// termBegan returns the moment from which the leader that a change has replaced was leading.
+func (q *leaders) termBegan(change *entry) moment {
+	moved := timeline.LeaderMoved.On(change.Cluster)
+	if successor := q.ofPart.Last(change.Moment, moved); successor != nil {
+		if own := q.ofPart.Last(successor.Moment, func(e *entry) bool { return e != successor && moved(e) }); own != nil {
+			return own.Moment
 		}
-		hitsLeader := f.Target.Role != "" || f.Target.Node == q.names.Node(change.OldLeader) || f.Target.Node == q.name(change.Cluster)
-		return hitsLeader && q.faults.TakesDown(s, change.Cluster, change.Moment)
-	})
+	}
+	return moment{}
+}
+
+// leaderFaults returns the faults that can have removed the leader which a change has replaced. Each was in force during its term. One
+// that was aimed at another role counts only if none was aimed at that leader.
+func (q *leaders) leaderFaults(change *entry) []*step {
+	var direct, byRole []*step
+	takesDown := func(s *step) bool { return q.faults.TakesDown(s, change.Cluster, change.Moment) }
+	for _, s := range q.faults.Between(q.termBegan(change), change.Moment, takesDown) {
+		target := q.faults.FaultOn(s, change.Cluster, change.Moment).Target
+		led, _ := target.Leader()
+		switch {
+		case target.Node == q.names.Node(change.OldLeader), target.Node == q.name(change.Cluster), led == q.partitionOn(change.Cluster).String():
+			direct = append(direct, s)
+		case target.Role != "":
+			byRole = append(byRole, s)
+		}
+	}
+	if direct != nil {
+		return direct
+	}
+	return byRole
 }
 
 // diskOfLastKnownLeader returns the step that emptied the last known leader whose election is the given removal, or nil.
