@@ -25,10 +25,8 @@ func checkCommand(asJSON *bool) *cobra.Command {
 another system. HISTORY is a file, or - for standard input. docs/file-formats.md describes the format.
 
 A property that the history never tests is reported as not exercised. The result is inconclusive if the history
-has no events, has events of an unknown kind, exercises no property, or lacks the "end" line that the end-of-run checks
+writes no record, has events of an unknown kind, exercises no property, or lacks the "end" line that the end-of-run checks
 need. Records that a failover or failback loses are printed, and do not change the exit status.
-
-A history in which no record is written tests no mirroring of data. It gets a warning, and exits 4 only with --strict.
 
 ` + exitStatusHelp,
 		Example: "  mirrorsim run F4 --history f4.jsonl\n  mirrorsim check f4.jsonl\n  my-converter broker-logs | mirrorsim check - --json",

@@ -161,9 +161,8 @@ func TestCheckStrict(t *testing.T) {
 	wantOutput(t, "check --strict --json "+clean, 0, `"warnings":[]`)
 	saveAs(t, misspelled, strings.Replace(contentOf(t, clean), `"kind":"controller-elected"`, `"kind":"controller-chosen"`, 1))
 	wantOutput(t, "check --json "+misspelled, 4, "did not see 1 event", `"verdict":"unknown"`)
-	for file, warning := range map[string]string{history("E3"): "excused a property",
-		history("config-sync-after-failover"): "no record is written",
-		storedV1 + "holds.jsonl":              "no recording-started"} {
+	wantOutput(t, "check "+history("config-sync-after-failover"), 4, "no record is written")
+	for file, warning := range map[string]string{history("E3"): "excused a property", storedV1 + "holds.jsonl": "no recording-started"} {
 		wantOutput(t, "check "+file, 0, warning)
 		wantOutput(t, "check --strict "+file, 4, warning)
 		wantOutput(t, "check --strict --json "+file, 4, warning, `"verdict":"unknown"`)

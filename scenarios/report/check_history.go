@@ -202,13 +202,13 @@ func (r *CheckedHistory) warnings() []string {
 	return list
 }
 
-// Verdict returns holds, violated or unknown. A history cannot hold if it is incomplete, has no events or some that were skipped, exercises
-// no property, or has warnings under Strict. Records that a failover loses are no violation.
+// Verdict returns holds, violated or unknown. A history cannot hold if it is incomplete, writes no record, has events that were skipped,
+// exercises no property, or has warnings under Strict. Records that a failover loses are no violation.
 func (r *CheckedHistory) Verdict() string { return r.status().String() }
 
 func (r *CheckedHistory) status() property.Status {
 	exercised := slices.ContainsFunc(r.Verdicts, func(v property.Verdict) bool { return v.Occasions > 0 })
-	seenWhole := r.Complete && r.Events > 0 && len(r.Unknown) == 0
+	seenWhole := r.Complete && r.hasData && len(r.Unknown) == 0
 	switch {
 	case runner.AnyIs(r.Verdicts, property.Violated):
 		return property.Violated
