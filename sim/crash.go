@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -79,6 +81,14 @@ func (w *World) Restart(n id.Node) {
 		m.alive = true
 		w.start(n)
 	}
+}
+
+// Replace crashes n, and starts another program in its place. A world from which this one was forked keeps its own.
+func (w *World) Replace(n id.Node, program node.Boot) {
+	w.Crash(n, nil)
+	w.boot = slices.Clone(w.boot)
+	w.boot[n] = program
+	w.Restart(n)
 }
 
 // start boots n, which counts as up already: the disk's incarnation rises, Started is reported, then what the boot

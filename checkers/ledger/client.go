@@ -368,6 +368,29 @@ func (cs *Clients) Readers(pt *Part, c id.Cluster, yield func(consumer id.Node, 
 	}
 }
 
+// Position returns the position of one of the [Clients.Readers] of p on cluster c. reading is false for any other client.
+func (cs *Clients) Position(consumer id.Node, c id.Cluster, p id.Partition) (next int64, reading bool) {
+	pt := cs.ledger.Seek(p)
+	if pt == nil || int(consumer) >= len(cs.ByNode) || cs.ByNode[consumer] == nil || cs.ledger.Metadata.Nodes[consumer].Down {
+		return -1, false
+	}
+	k := cs.ByNode[consumer]
+	for i := range k.readsBySlot.of(pt.Slot) {
+		if r := &k.reads[i]; r.cluster == c && !r.given && !r.left {
+			return r.next, true
+		}
+	}
+	return -1, false
+}
+
+// LastResult returns the result of a client's latest operation, or nil. Each result is a new value.
+func (cs *Clients) LastResult(client id.Node) *OpResult {
+	if int(client) >= len(cs.ByNode) || cs.ByNode[client] == nil {
+		return nil
+	}
+	return cs.ByNode[client].Last
+}
+
 // foldClientCrashed ends the requests of node n, if it is a client.
 func (cs *Clients) foldClientCrashed(n id.Node) {
 	if k := cs.ByNode[n]; k != nil {

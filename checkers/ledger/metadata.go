@@ -286,3 +286,18 @@ func (md *Metadata) SourceCluster(c id.Cluster, m id.Mirror) id.Cluster {
 	}
 	return NoCluster
 }
+
+// Mirrors reports whether the desired states have cluster c mirror pt from source, directly or through other clusters.
+func (md *Metadata) Mirrors(pt *Part, c, source id.Cluster) bool {
+	t := md.ledger.Topic(pt)
+	for range md.ledger.Clusters { // mirrors can form a cycle
+		next, ok := md.Source(c, t.Mirror[c])
+		if !ok || t.Desired[c] != record.WantMirroring {
+			return false
+		}
+		if c = next; c == source {
+			return true
+		}
+	}
+	return false
+}

@@ -11,6 +11,9 @@ import (
 
 // checkedBy returns what a failed statement has expected or awaited, or nil.
 func checkedBy(f runner.Failure) format.Expectation {
+	if f.Part != nil {
+		return f.Part
+	}
 	if f.Expect != nil {
 		return f.Expect.Do
 	}

@@ -83,6 +83,8 @@ func awaits(s *format.Scenario, acts []format.Act, topic string, partition int) 
 	case format.ReadIs:
 		covers := func(input format.TP) bool { return s.Covers(input, topic, partition) }
 		return slices.ContainsFunc(inputsOf(cond.Client, acts), covers)
+	case format.CaughtUp:
+		return slices.Contains(cond.Topics, topic)
 	case format.Quiet:
 		return true
 	}

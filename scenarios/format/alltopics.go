@@ -13,13 +13,14 @@ import (
 type topicChanges struct {
 	exists  map[topicAt]bool
 	givenTo map[topicAt]string // the mirror that a start has last named; "" once that is deleted
+	used    map[topicAt]bool   // by a client
 	mirrors map[*Mirror]Mirror // with another source, other filters or another Absent
 }
 
 type topicAt struct{ cluster, name string }
 
 func newTopicChanges() topicChanges {
-	return topicChanges{map[topicAt]bool{}, map[topicAt]string{}, map[*Mirror]Mirror{}}
+	return topicChanges{map[topicAt]bool{}, map[topicAt]string{}, map[topicAt]bool{}, map[*Mirror]Mirror{}}
 }
 
 // followTopics notes how a step changes what * stands for.
@@ -44,7 +45,29 @@ func (p *parser) followTopics(step Act) {
 		if a.Topics {
 			p.changeFilter(a)
 		}
+	case *Produce:
+		p.markUsed(a.To.Cluster, a.To.Topic)
+	case *Consume:
+		p.markUsed(a.From.Cluster, a.From.Topic)
+	case *Process:
+		p.markUsed(a.From.Cluster, append([]string{a.From.Topic}, a.To...)...)
 	}
+}
+
+func (p *parser) markUsed(cluster string, topics ...string) {
+	if topics[0] == AllTopics {
+		topics = p.s.topicsWhere(func(name string) bool { return p.hasTopic(cluster, name) })
+	}
+	for _, name := range topics {
+		p.topics.used[topicAt{cluster, name}] = true
+	}
+}
+
+// isInUse reports whether a client has used a topic of that name, in a step or before the run, and some cluster still has one.
+func (p *parser) isInUse(name string) bool {
+	used := slices.ContainsFunc(p.s.Clusters, func(c Cluster) bool { return p.topics.used[topicAt{c.Name, name}] }) ||
+		slices.ContainsFunc(p.s.Initial.Logs, func(x InitialLog) bool { return x.TP.Topic == name })
+	return used && slices.ContainsFunc(p.s.Clusters, func(c Cluster) bool { return p.hasTopic(c.Name, name) })
 }
 
 func (p *parser) setExists(cluster string, topics []string, exists bool) {

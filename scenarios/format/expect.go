@@ -6,6 +6,8 @@ import (
 
 // expectations are their first words with their parsers, in the order of the manual.
 var expectations = []keyed[Expectation]{
+	{"serving", parseServing},
+	{"standby", parseStandby},
 	{"log", parseLogIs},
 	{"same-log", parseSameLog},
 	{"leo", parseOffsetIs},
@@ -82,8 +84,11 @@ type Now struct{ Condition }
 
 // Check says what is so instead.
 func (e Now) Check(v View) error {
-	if becomes, ok := e.Condition.(Becomes); ok {
-		return forWait(becomes.Expectation).Check(v)
+	switch c := e.Condition.(type) {
+	case Becomes:
+		return forWait(c.Expectation).Check(v)
+	case CaughtUp:
+		return c.check(v)
 	}
 	what, met := e.Met(v)
 	if met {

@@ -30,6 +30,24 @@ func (e *partitionError) Partition() TP { return e.tp }
 
 func (e *partitionError) Unwrap() error { return e.err }
 
+// partError is the failure of a statement that stands for many checks.
+type partError struct {
+	error
+	tp   TP
+	part Expectation
+}
+
+// UnmetPart adds to err the partition at fault, and the simpler expectation that is false too. part may be nil.
+func UnmetPart(tp TP, part Expectation, err error) error { return &partError{err, tp, part} }
+
+// Partition returns the partition at fault.
+func (e *partError) Partition() TP { return e.tp }
+
+// Part returns the simpler expectation, or nil.
+func (e *partError) Part() Expectation { return e.part }
+
+func (e *partError) Unwrap() error { return e.error }
+
 // Obstacle is a cheap proof that a condition is false: one partition that does not meet it. Called with a later view of the run, it
 // returns the obstacle that holds then, or nil if it knows of none. Only the condition itself says that it is met.
 type Obstacle func(View) Obstacle
@@ -52,18 +70,22 @@ func logOffsets(v View, tp TP) (Log, bool) {
 
 // FindObstacle returns the obstacle to a condition about logs or whole topics, or nil.
 func FindObstacle(c Condition, v View) Obstacle {
+	if caughtUp, ok := c.(CaughtUp); ok {
+		return firstObstacle(v, caughtUp.tests(v.(syncView)))
+	}
 	becomes, ok := c.(Becomes)
 	if !ok {
 		return nil
 	}
 	switch e := forWait(becomes.Expectation).(type) {
 	case equivalentLogs:
-		return firstObstacle(v, []partitionTest{{part: e}})
+		return firstObstacle(v, []partitionTest{{part: e, readsLogs: true}})
 	case everyPartition:
 		var tests []partitionTest
 		wholes := partitionsIn(e.Expectation)
+		_, readsLogs := e.Expectation.(equivalentLogs)
 		for tp, part := range eachPartition(e.Expectation, v) {
-			tests = append(tests, partitionTest{part, tp, wholes})
+			tests = append(tests, partitionTest{part, tp, wholes, readsLogs})
 		}
 		return firstObstacle(v, tests)
 	}
@@ -72,9 +94,10 @@ func FindObstacle(c Condition, v View) Obstacle {
 
 // partitionTest is the part of a condition that concerns one partition.
 type partitionTest struct {
-	part   Expectation
-	tp     TP
-	wholes []TP // the whole topics that the condition names; nil if it names the partition
+	part      Expectation
+	tp        TP
+	wholes    []TP // the whole topics that the condition names; nil if it names the partition
+	readsLogs bool // the test is costly, and no fetch changes its result
 }
 
 // firstObstacle returns the first test that fails. Once that passes, the obstacle goes on with the later tests, so a wait reads each
@@ -85,10 +108,9 @@ func firstObstacle(v View, tests []partitionTest) Obstacle {
 		return nil
 	}
 	var obstacle Obstacle
-	_, comparesLogs := tests[i].part.(equivalentLogs)
 	found := changesOf(v)
 	obstacle = func(v View) Obstacle {
-		if comparesLogs && found > 0 && changesOf(v) == found {
+		if tests[i].readsLogs && found > 0 && changesOf(v) == found {
 			return obstacle
 		}
 		return firstObstacle(v, tests[i:])

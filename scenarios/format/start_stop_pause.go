@@ -53,12 +53,17 @@ func parseOperate(l *line) Act {
 		a.Patterns = l.list(key+"="+value, value)
 		l.checkPatterns(a.Patterns)
 	}
+	l.resolveTopics(a)
+	return a
+}
+
+// resolveTopics writes out a *, or checks the names.
+func (l *line) resolveTopics(a *Operate) {
 	if a.All = l.namesAll(a.Topics); a.All {
 		a.Topics = l.allTopicsOf(a)
 	} else {
 		l.checkTopics(a)
 	}
-	return a
 }
 
 // list reads text, a part of word, as a list of at least one entry. An entry has no comma, as in Kafka's configurations.

@@ -48,6 +48,7 @@ type Condition interface {
 }
 
 var conditions = []keyed[Condition]{
+	{"caught-up", parseCaughtUp},
 	{"state", parseStateIs},
 	{"lag", parseLagIs},
 	{"isr", parseISRIs},

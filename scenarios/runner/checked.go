@@ -193,23 +193,9 @@ func (v view) Topics(cluster string) iter.Seq[string] {
 
 // Mirrors reports whether the desired states have tp mirrored from the source cluster, directly or through other clusters.
 func (v view) Mirrors(tp format.TP, source string) bool {
-	l := v.Ledger()
 	c, p := v.partition(tp)
-	part := l.Seek(p)
-	if part == nil {
-		return false
-	}
-	t := l.Topic(part)
-	for range v.Names.Clusters { // mirrors can form a cycle
-		next, ok := l.Metadata.Source(c, t.Mirror[c])
-		if !ok || t.Desired[c] != record.WantMirroring {
-			return false
-		}
-		if c = next; c == v.clusterOf(source) {
-			return true
-		}
-	}
-	return false
+	part := v.Ledger().Seek(p)
+	return part != nil && v.Ledger().Metadata.Mirrors(part, c, v.clusterOf(source))
 }
 
 // IsStarting reports whether the mirror of tp is on its way to MIRRORING.

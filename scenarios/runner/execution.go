@@ -35,7 +35,7 @@ func (r *Execution) Fork(c choice.Chooser) *Execution {
 	f := &Execution{runState: r.forkState(c), Options: r.Options, Faults: r.Faults.fork()}
 	f.Options.Deliver, f.Options.Observers, f.Options.History, f.Options.Progress = nil, nil, nil, nil
 	f.performer = r.performer.fork(f)
-	f.judge = r.judge.fork(&f.runState)
+	f.judge = r.judge.fork(f)
 	f.pacer = r.pacer.fork(&f.runState)
 	f.budget = r.budget.fork(&f.runState)
 	f.trials = r.trials.fork(&f.runState)

@@ -27,6 +27,8 @@ type Failure struct {
 	Expect *format.Expect
 	Step   *format.Step
 
+	// Part is a simpler expectation that is false too, if the statement stands for many. It may be nil.
+	Part  format.Expectation
 	Found format.Mismatch
 	format.Quantities
 	Partitions []format.TP     // the one at fault, if that is known, and then those that the statement names

@@ -21,6 +21,10 @@ func factsOfError(err error) Failure {
 	if errors.As(err, &one) {
 		facts.Partitions = []format.TP{one.Partition()}
 	}
+	var whole interface{ Part() format.Expectation }
+	if errors.As(err, &whole) {
+		facts.Part = whole.Part()
+	}
 	return facts
 }
 

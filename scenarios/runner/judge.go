@@ -10,20 +10,29 @@ import (
 	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/internal/operands"
+	"mirrorsim/scenarios/runner/internal/probing"
 )
 
 // judge checks the expectations of a run, and records the statements that fail.
 type judge struct {
 	*runState
+	forks      prober
 	epochNames map[format.TP]map[int64]int64 // bound so far by expectations and waits
 	doubted    []doubtedFailure              // never changed in place
 }
 
-func newJudge(s *runState) judge {
-	return judge{runState: s, epochNames: map[format.TP]map[int64]int64{}}
+// prober runs a check on a fork of the run.
+type prober interface {
+	probe(check func(probing.Run) error) error
 }
 
-func (j *judge) fork(s *runState) judge { return judge{s, maps.Clone(j.epochNames), j.doubted} }
+func newJudge(r *Execution) judge {
+	return judge{runState: &r.runState, forks: r, epochNames: map[format.TP]map[int64]int64{}}
+}
+
+func (j *judge) fork(into *Execution) judge {
+	return judge{&into.runState, into, maps.Clone(j.epochNames), j.doubted}
+}
 
 func (j *judge) view() view { return view{j} }
 

@@ -106,7 +106,7 @@ func (r *performer) operate(a *format.Operate) (id.Cluster, wire.Body, int) {
 }
 
 // sourceOf is the cluster that a mirror leads from now, and as its statement says while there is none.
-func (r *performer) sourceOf(m *format.Mirror) string {
+func (r *runState) sourceOf(m *format.Mirror) string {
 	if c, ok := r.Ledger().Metadata.Source(r.clusterOf(m.To), r.mirror[m.Name]); ok {
 		return r.Names.Cluster(c)
 	}

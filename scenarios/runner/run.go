@@ -129,7 +129,7 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 
 // Boot makes the world.
 func (r *Execution) Boot() error {
-	r.performer, r.judge, r.trials = newPerformer(r), newJudge(&r.runState), trials{&r.runState, uint32(r.Options.Net.Outage)}
+	r.performer, r.judge, r.trials = newPerformer(r), newJudge(r), trials{&r.runState, uint32(r.Options.Net.Outage)}
 	r.pacer, r.budget = newPacer(&r.runState, &r.Options), newBudget(&r.runState, &r.Options)
 	chooser := r.Options.Choices
 	if chooser == nil {

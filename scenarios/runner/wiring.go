@@ -203,6 +203,14 @@ func (w *wiring) configOf(c *format.Cluster) *protocol.Config {
 	return &kafka
 }
 
+// bootstrap returns the clusters as a client knows them.
+func (w *wiring) bootstrap() (clusters []client.Cluster) {
+	for c := range w.Scenario.Clusters {
+		clusters = append(clusters, client.Cluster{Bootstrap: w.brokersOf(id.Cluster(c))})
+	}
+	return clusters
+}
+
 // bootNodes makes what boots each node, in the order of nameNodes.
 func (w *wiring) bootNodes() {
 	log := func(c id.Cluster) id.Node { return w.Node[w.Scenario.Clusters[c].Log()] }
@@ -224,10 +232,7 @@ func (w *wiring) bootNodes() {
 			w.boots = append(w.boots, controller.Boot(spec))
 		}
 	}
-	var clusters []client.Cluster
-	for c := range w.Scenario.Clusters {
-		clusters = append(clusters, client.Cluster{Bootstrap: w.brokersOf(id.Cluster(c))})
-	}
+	clusters := w.bootstrap()
 	for _, x := range w.Scenario.Clients {
 		reads := client.ConsumerSpec{Clusters: clusters, Settings: &w.Settings}
 		switch x.Kind {

@@ -55,6 +55,9 @@ func NewScript(s *format.Scenario) (*Script, error) {
 		refuse(due.Step.Line, x.unsupported(due.Step))
 		x.add(due.Step)
 	}
+	for _, e := range s.Expect {
+		refuse(e.Line, unsupportedExpectation(e.Do))
+	}
 	if len(s.Schedule) > 0 || len(s.Initial.AppendText(nil)) > 0 || len(x.Steps) == 0 {
 		refuse(0, "it needs at least one action, and no choose or initial lines")
 	}

@@ -118,6 +118,18 @@ func (x *Script) unsupported(step *format.Step) string {
 	return step.Do.Keyword() + " is not supported"
 }
 
+// unsupportedExpectation returns why brokers cannot check e, or "".
+func unsupportedExpectation(e format.Expectation) string {
+	const why = " writes to a fork of the run, which brokers do not have: remove the line"
+	switch e.(type) {
+	case format.Serving:
+		return "expect serving" + why
+	case format.Standby:
+		return "expect standby" + why
+	}
+	return ""
+}
+
 func (x *Script) unsupportedFault(p faults.Planned) string {
 	f := p.Fault
 	cluster, _ := x.Broker(f.Target.Node)

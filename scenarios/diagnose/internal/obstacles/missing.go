@@ -16,9 +16,9 @@ import (
 // MissingRequest says which topics lack the start or stop that a failed statement needs. For an expectation, it also says if that request
 // was only unfinished. It returns "" if the statement is not about MIRRORING or STOPPED, or if neither is the case.
 func (k *Tracker) MissingRequest(failed runner.Failure) string {
-	for _, part := range operands.Parts(failed.Do()) {
+	for _, part := range operands.Parts([]any{failed.Do(), failed.Part}) {
 		x, isState := part.(format.StateIs)
-		switch awaited := failed.Awaited() != nil; {
+		switch awaited := failed.Awaited() != nil || failed.Part != nil; {
 		case isState && x.State == record.Mirroring:
 			return k.waits.missing(neededStart, x.TP, awaited)
 		case isState && x.State == record.Stopped:

@@ -1,0 +1,126 @@
+package probing
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/layout"
+)
+
+// Run is a fork that a check may change.
+type Run interface {
+	layout.Reader
+	Calls() *calls.Tracker
+	// Partitions returns how many partitions a topic has on a cluster, including those that its mirror has yet to create.
+	Partitions(cluster, topic string) int
+	// Await lets time pass until met is true. It reports false at the deadline.
+	Await(met func() bool) bool
+	// Write has a producer on cluster c send one record with acks=all.
+	Write(c id.Cluster, p id.Partition) (producer id.Node)
+}
+
+// shortfall is something that a partition lacks. Its text is made only for a report.
+type shortfall struct {
+	tp     format.TP
+	kind   string             // tells failures apart; only ever compared
+	client string             // the group that it is about, or ""
+	part   format.Expectation // a simpler line that is false too, or nil
+	text   func() string
+}
+
+// test returns what one partition lacks now, or nil.
+type test func() *shortfall
+
+// pass waits until no test finds anything, and otherwise describes what they find at the deadline. After each event it runs only the
+// test that failed last.
+func pass(run Run, tests func() []test) error {
+	for {
+		all := tests()
+		next := slices.IndexFunc(all, func(t test) bool { return t() != nil })
+		if next < 0 {
+			return nil
+		}
+		for _, t := range all[next:] {
+			if !run.Await(func() bool { return t() == nil }) {
+				return describe(tests())
+			}
+		}
+	}
+}
+
+// mostShown is how many shortfalls an error describes.
+const mostShown = 3
+
+// describe returns an error with one shortfall of each topic and group.
+func describe(tests []test) error {
+	var found []*shortfall
+	for _, t := range tests {
+		x := t()
+		if x != nil && !slices.ContainsFunc(found, func(y *shortfall) bool { return y.tp.Topic == x.tp.Topic && y.client == x.client }) {
+			found = append(found, x)
+		}
+	}
+	if found == nil {
+		return nil
+	}
+	var texts []string
+	for _, x := range found[:min(len(found), mostShown)] {
+		texts = append(texts, x.text())
+	}
+	if more := len(found) - mostShown; more > 0 {
+		texts = append(texts, fmt.Sprintf("and %d more", more))
+	}
+	first := found[0]
+	return format.UnmetPart(first.tp, first.part, format.Mismatch{Name: first.kind}.Errorf("%s", strings.Join(texts, "; ")))
+}
+
+// partitionsOf returns the partitions of some topics on a cluster. A topic that the cluster lacks has one, which fails.
+func partitionsOf(run Run, cluster string, topics []string) (list []format.TP) {
+	for _, topic := range topics {
+		for n := range max(run.Partitions(cluster, topic), 1) {
+			list = append(list, format.TP{Cluster: cluster, Topic: topic, Partition: n})
+		}
+	}
+	return list
+}
+
+// checkExists returns the shortfall of a partition that its cluster does not have.
+func checkExists(run Run, tp format.TP, c id.Cluster, p id.Partition) *shortfall {
+	if pt := run.Ledger().Seek(p); pt != nil && pt.In[c].Registered {
+		return nil
+	}
+	return &shortfall{tp: tp, kind: "absent", text: func() string {
+		if run.Partitions(tp.Cluster, tp.Topic) == 0 {
+			return fmt.Sprintf("%s has no topic %s", tp.Cluster, tp.Topic)
+		}
+		return fmt.Sprintf("%v does not exist", tp)
+	}}
+}
+
+func stateIs(tp format.TP, state record.State) format.Expectation {
+	return format.Now{Condition: format.StateIs{TP: tp, State: state}}
+}
+
+// write appends one record to tp, and returns its offset. Like an application, it tries again after a timeout.
+func write(run Run, tp format.TP) (offset int64, err error) {
+	c, p := run.Partition(tp)
+	for code := wire.RequestTimedOut; ; {
+		producer := run.Write(c, p)
+		before := run.Ledger().Clients.LastResult(producer)
+		if run.Await(func() bool { return run.Ledger().Clients.LastResult(producer) != before }) {
+			result := run.Ledger().Clients.LastResult(producer)
+			if code = wire.Code(result.Code); code == wire.OK {
+				return result.Base, nil
+			} else if code == wire.RequestTimedOut {
+				continue
+			}
+		}
+		return 0, format.UnmetPart(tp, nil, format.Mismatch{Name: code.String()}.Errorf("a write to %v fails with %v", tp, code))
+	}
+}

@@ -1,0 +1,147 @@
+package probing
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
+)
+
+// serving is one check of `expect serving`.
+type serving struct {
+	run Run
+	format.Serving
+	groups map[named][]id.Node // that have consumed a partition and are not retired
+}
+
+// named is a partition as clients know it on any cluster.
+type named struct {
+	topic string
+	index int
+}
+
+// Serving returns nil if e holds.
+func Serving(run Run, e format.Serving) error {
+	s := serving{run, e, map[named][]id.Node{}}
+	for _, x := range run.Layout().Scenario.Initial.Offsets {
+		s.addGroup(x.Group, named{x.TP.Topic, x.TP.Partition})
+	}
+	for _, x := range run.Calls().Assignments() {
+		s.addGroup(run.Layout().Names.Node(x.Client), named{run.Layout().TopicName(x.Partition.Topic), int(x.Partition.Index)})
+	}
+	if err := pass(run, s.readiness); err != nil {
+		return err
+	}
+	var deliveries []test
+	for _, tp := range partitionsOf(run, e.On, e.Topics) {
+		offset, err := write(run, tp)
+		if err != nil {
+			return err
+		}
+		for _, group := range s.groups[named{tp.Topic, tp.Partition}] {
+			deliveries = append(deliveries, s.gets(group, tp, offset))
+		}
+	}
+	return pass(run, func() []test { return deliveries })
+}
+
+func (s serving) addGroup(name string, partition named) {
+	if layout := s.run.Layout(); layout.Client(name).Kind.HasGroup() && !slices.Contains(s.Except, name) {
+		s.groups[partition] = lists.AppendNew(s.groups[partition], layout.Node[name])
+	}
+}
+
+// readiness returns the tests that precede the writes. A group is tested only where the partition itself is ready.
+func (s serving) readiness() (tests []test) {
+	for _, tp := range partitionsOf(s.run, s.On, s.Topics) {
+		c, p := s.run.Partition(tp)
+		ready := func() *shortfall { return s.checkProduction(tp, c, p) }
+		tests = append(tests, ready)
+		for _, group := range s.groups[named{tp.Topic, tp.Partition}] {
+			tests = append(tests, func() *shortfall {
+				if ready() != nil {
+					return nil
+				}
+				return s.checkReader(group, tp, c, p)
+			})
+		}
+	}
+	return tests
+}
+
+func (s serving) checkProduction(tp format.TP, c id.Cluster, p id.Partition) *shortfall {
+	if x := checkExists(s.run, tp, c, p); x != nil {
+		return x
+	}
+	l, names := s.run.Ledger(), s.run.Layout().Names
+	pt := l.Seek(p)
+	if production := pt.Loss.Authority; production != ledger.NoCluster && production != c {
+		x := &shortfall{tp: tp, kind: "elsewhere", text: func() string {
+			return fmt.Sprintf("%s is in production on %s", tp.Topic, names.Cluster(production))
+		}}
+		if desired := l.Desired(c, p); desired == record.WantMirroring || desired == record.WantPaused {
+			x.part = stateIs(tp, record.Stopped)
+		}
+		return x
+	}
+	if !l.PartWritable(pt, c) {
+		return &shortfall{tp: tp, kind: "unwritable", text: func() string { return fmt.Sprintf("%v has no leader that accepts writes", tp) }}
+	}
+	return nil
+}
+
+// checkReader requires a running member whose position is in the log, so that it cannot pass a new record without reading it.
+func (s serving) checkReader(group id.Node, tp format.TP, c id.Cluster, p id.Partition) *shortfall {
+	l := s.run.Ledger()
+	position, reading := l.Clients.Position(group, c, p)
+	if log := l.Logs.OfLeader(l.Seek(p), c); reading && log != nil && log.Start <= position && position <= log.End {
+		return nil
+	}
+	return s.ofReader(group, tp, c, p)
+}
+
+// gets returns the test that a group has read the record at an offset.
+func (s serving) gets(group id.Node, tp format.TP, offset int64) test {
+	c, p := s.run.Partition(tp)
+	return func() *shortfall {
+		if position, _ := s.run.Ledger().Clients.Position(group, c, p); position > offset {
+			return nil
+		}
+		return s.ofReader(group, tp, c, p)
+	}
+}
+
+func (s serving) ofReader(group id.Node, tp format.TP, c id.Cluster, p id.Partition) *shortfall {
+	name := s.run.Layout().Names.Node(group)
+	return &shortfall{tp: tp, kind: "group " + name, client: name, text: func() string {
+		_, reading := s.run.Ledger().Clients.Position(group, c, p)
+		switch code := s.stoppedWith(group, c, p); {
+		case s.run.World().Node(group) == nil:
+			return fmt.Sprintf("%s is down, so it does not read %v", name, tp)
+		case code != wire.OK:
+			return fmt.Sprintf("%s has stopped reading %v with %v", name, tp, code)
+		case reading:
+			return fmt.Sprintf("%s does not get a new record of %v", name, tp)
+		}
+		start := "consume"
+		if s.run.Layout().ClientIs(name, format.Processor) {
+			start = "process"
+		}
+		return fmt.Sprintf("%s does not read %v (start it there with `%s`, or retire it with `except %[1]s`)", name, tp, start)
+	}}
+}
+
+// stoppedWith returns the error that has ended a group's latest reading of p on cluster c, or OK.
+func (s serving) stoppedWith(group id.Node, c id.Cluster, p id.Partition) wire.Code {
+	for _, x := range slices.Backward(s.run.Calls().Assignments()) {
+		if x.Client == group && x.Cluster == c && x.Partition == p {
+			return x.Code
+		}
+	}
+	return wire.OK
+}

@@ -1,0 +1,69 @@
+package runner
+
+import (
+	"mirrorsim/model/client"
+	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/clock"
+	"mirrorsim/scenarios/runner/internal/probing"
+	"mirrorsim/sim"
+	"mirrorsim/sim/choice"
+)
+
+// ProbeServing checks `expect serving` on a fork.
+func (v view) ProbeServing(e format.Serving) error {
+	return v.forks.probe(func(fork probing.Run) error { return probing.Serving(fork, e) })
+}
+
+// ProbeStandby checks `expect standby` on a fork.
+func (v view) ProbeStandby(e format.Standby) error {
+	return v.forks.probe(func(fork probing.Run) error { return probing.Standby(fork, e) })
+}
+
+// probe calls check with a fork of the run. The fork is on the default schedule, so it takes no choice from the run, and a recorded
+// schedule repeats its result. The faults that are in force or scheduled go on there.
+func (r *Execution) probe(check func(probing.Run) error) error {
+	own := r.watchToChange()
+	f := r.Fork(choice.Replay(nil, new(int)))
+	f.watchToChange()
+	own.holders.Store(0) // the fork has its own copy, and this run keeps its listeners
+	f.SetNetwork(sim.Network{})
+	f.At.Limit = f.World.Now() + format.DefaultWithin
+	f.beforeChange()
+	err := check(&probedRun{reader: reader{&f.runState}, r: f, producers: map[id.Cluster]bool{}})
+	r.Result.Stopped = f.Result.Stopped
+	r.endWithBreachOf(f)
+	return err
+}
+
+// probedRun is a fork as package probing drives it. [probing.Run] documents its methods.
+type probedRun struct {
+	reader
+	r         *Execution
+	producers map[id.Cluster]bool // the clusters whose admin has been replaced
+}
+
+func (p *probedRun) Partitions(cluster, topic string) int {
+	return p.r.judge.view().Partitions(cluster, topic)
+}
+
+func (p *probedRun) Await(met func() bool) bool {
+	for !met() {
+		if p.r.budget.spent() || !p.r.elapseSkippingPolls(clock.Never) {
+			return false
+		}
+	}
+	return true
+}
+
+// Write uses a producer in place of the cluster's admin client. A node of its own would change the events of the run.
+func (p *probedRun) Write(c id.Cluster, partition id.Partition) (producer id.Node) {
+	producer = p.r.admin[c]
+	if !p.producers[c] {
+		p.producers[c] = true
+		p.r.World.Replace(producer, client.NewProducer(client.ProducerSpec{Clusters: p.r.bootstrap(), Idempotent: true, Settings: &p.r.Settings}))
+	}
+	p.r.World.Inject(producer, &wire.ProduceCommand{Cluster: c, Partition: partition, Count: 1, Batch: 1, Acks: -1, ProducerID: -1})
+	return producer
+}
