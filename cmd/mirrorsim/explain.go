@@ -32,6 +32,9 @@ remains with those fixes. A finding is named only if its mechanism occurred in t
 same fix as" a finding, and the last line counts it as unconfirmed, or its cause is unknown. The known limits of hardened
 have no fix, and are named likewise. See docs/search.md.
 
+A finding that the whole run shows is noted on standard error at once. Ctrl-C prints the failures that are explained so far, and
+the smallest scenario so far of the one under way.
+
 ` + failingRunHelp + `
 
 Exit status: 0 every failure (or the selected one) is a known finding or limit, or unconfirmed, 1 a failure is new,
@@ -64,10 +67,17 @@ func (f *explainFlags) run(ctx context.Context, out, diag io.Writer) error {
 		return err
 	}
 	bar := newBar(diag, progress.Unknown, "explain")
-	defer bar.End()
-	x, err := explain.Explain(ctx, run.Steps, f.minimizing(run, func(shrink.ShrinkProgress) { bar.Add(1) }))
+	defer func() { bar.End() }()
+	o := f.minimizing(run, func(shrink.ShrinkProgress) { bar.Add(1) })
+	o.OnFinding = func(property, finding string) {
+		bar.End()
+		noteFinding(diag, property, finding)
+		bar = newBar(diag, progress.Unknown, "explain")
+	}
+	x, err := explain.Explain(ctx, run.Steps, o)
 	bar.End()
 	switch {
+	case x != nil: // complete, or as far as it got
 	case errors.Is(err, context.Canceled):
 		fmt.Fprintln(diag, "mirrorsim: stopped before the failure was explained")
 		return status(exitUnknown)
@@ -82,6 +92,9 @@ func (f *explainFlags) run(ctx context.Context, out, diag io.Writer) error {
 		if err := replace(f.out, x.Failures[0].Scenario); err != nil {
 			return err
 		}
+	}
+	if x.StoppedEarly {
+		return status(exitUnknown)
 	}
 	if !x.Known {
 		return status(1)

@@ -118,6 +118,11 @@ func (f *failingRun) minimizing(x *source, progress func(shrink.ShrinkProgress))
 		Property: f.property, Group: f.group, Progress: progress}
 }
 
+// noteFinding names a finding before the minimizing, which takes far longer than finding it.
+func noteFinding(diag io.Writer, property, finding string) {
+	fmt.Fprintf(diag, "mirrorsim: note: the run shows %s, whose fix removes the violation of %s; minimizing\n", finding, property)
+}
+
 // unusable reports why x has no failure to work on. It accepts what the run fails by, or else want: a run that has one.
 func (x *source) unusable(diag io.Writer, err error, want string) error {
 	if errors.As(err, new(*shrink.UnrepeatableError)) {
@@ -235,11 +240,16 @@ func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
 	defer spinner.End()
 	bar := newBar(diag, f.runs, "shrink")
 	defer bar.End()
-	shrunk, err := explain.Minimize(ctx, x.Steps, f.minimizing(x, func(p shrink.ShrinkProgress) {
+	o := f.minimizing(x, func(p shrink.ShrinkProgress) {
 		spinner.End()
 		bar.Describe(fmt.Sprintf("shrink, %d steps, %d perturbations", p.Steps, p.Deviations))
 		bar.Set(p.Runs)
-	}))
+	})
+	o.OnFinding = func(property, finding string) {
+		spinner.End()
+		noteFinding(diag, property, finding)
+	}
+	shrunk, err := explain.Minimize(ctx, x.Steps, o)
 	spinner.End()
 	bar.End()
 	switch {

@@ -165,6 +165,7 @@ type inquiry struct {
 	published protocol.Config // the revision's options
 	own       fix             // the user's options that are not published fixes
 	baseline  protocol.Config // the design without those and without custom rules
+	underway  *Failure        // what to report of the failure that was minimized last, if its explanation is interrupted
 }
 
 func newInquiry(s *format.Scenario, d *runner.Design, o runner.Options) (*inquiry, error) {
@@ -179,7 +180,8 @@ func newInquiry(s *format.Scenario, d *runner.Design, o runner.Options) (*inquir
 	}
 	changes := difference(d.Config, revision)
 	own := changes.without(func(s runner.Set) bool { return published(s, revision) })
-	return &inquiry{newTrial(s, o), d, name, revision, own, changes.without(own.decides).on(revision)}, nil
+	return &inquiry{trial: newTrial(s, o), design: d, revision: name, published: revision, own: own,
+		baseline: changes.without(own.decides).on(revision)}, nil
 }
 
 func (c *inquiry) classify(ctx context.Context) *Verdict {

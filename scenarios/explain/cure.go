@@ -10,6 +10,7 @@ import (
 	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/shrink"
 )
 
 // trial repeats one scenario and schedule under different protocols.
@@ -36,6 +37,13 @@ func newTrial(s *format.Scenario, o runner.Options) *trial {
 	return &trial{scenario: s, results: map[protocol.Config]*diagnose.Diagnosis{}, mechanisms: map[failureUnder]mechanisms{},
 		limits:  map[failureUnder]*mechanism.Limit{},
 		options: runner.Options{Choices: o.Choices, Net: o.Net, Invariants: o.Invariants, CrossCheck: true}}
+}
+
+// candidateTrial returns the trial of a smaller scenario, which a minimizer with options o has already run with result r.
+func candidateTrial(s *format.Scenario, r *runner.Result, o shrink.ShrinkOptions) *trial {
+	t := newTrial(s, runner.Options{Invariants: o.Invariants})
+	t.results[o.Design.Config] = &diagnose.Diagnosis{Result: r}
+	return t
 }
 
 func (t *trial) optionsFor(ctx context.Context, c protocol.Config) runner.Options {

@@ -25,6 +25,8 @@ type Explanation struct {
 
 	// Unconfirmed counts the failures that are not new, but need the fix of a finding whose mechanism was not seen. They count as known.
 	Unconfirmed int `json:"unconfirmed"`
+	// StoppedEarly says that the explanation was interrupted. The run may have further failures, so Known is false.
+	StoppedEarly bool `json:"stopped_early,omitempty"`
 
 	revision string // of the run, which decides whether a workaround applies
 }
@@ -48,6 +50,8 @@ type Failure struct {
 	OriginalHarm property.Harm `json:"original_harm"` // of that violation
 	// Reproduce is the options' Found command, with the fixes that uncover this failure. It is empty without one.
 	Reproduce string `json:"reproduce"`
+	// StoppedEarly says that Scenario is the smallest so far, and that neither a fix nor whether the failure is new has been decided.
+	StoppedEarly bool `json:"stopped_early,omitempty"`
 
 	config protocol.Config // under which it occurs
 	cure   fix
@@ -65,7 +69,9 @@ func (f *Failure) unconfirmed() bool { return f.New == "" && unconfirmed(f.Findi
 // Explain minimizes the failure that `mirrorsim run` prints first, finds the fixes that remove it, and names the findings. It repeats
 // that with the fixes applied until the run passes or a failure has no fix. With o.Property or o.Group it explains only that failure.
 // The scenario of a known failure follows the rule of [Minimize], with the fixes of the explanation.
-// The errors are those of [shrink.Shrink].
+//
+// The errors are those of [shrink.Shrink]. If ctx ends once a failure is being minimized, Explain returns what it has found so far
+// together with the error of ctx. See [Explanation.StoppedEarly].
 func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*Explanation, error) {
 	c, err := newInquiry(s, o.Design, runner.Options{Choices: o.Choices, Net: o.Net, Invariants: o.Invariants})
 	if err != nil {
@@ -74,21 +80,38 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 	if c.design.Config.Leader != nil {
 		return nil, errors.New("cannot explain a run with another leader: findings are recognized by options that only the built-in leader has")
 	}
-	x := &Explanation{Known: true, Findings: []string{}, revision: c.design.Revision}
-	single := o.Property != "" || o.Group != ""
+	x := &Explanation{Known: true, Findings: []string{}, Fixes: []string{}, revision: c.design.Revision}
+	x.Partial = o.Property != "" || o.Group != ""
+	err = c.explainAll(ctx, o, x)
+	switch {
+	case ctx.Err() != nil && len(x.Failures) > 0:
+		x.Known, x.StoppedEarly = false, true
+		return x, ctx.Err()
+	case err != nil:
+		return nil, err
+	}
+	return x, nil
+}
+
+// explainAll adds each failure to x as soon as it is explained.
+func (c *inquiry) explainAll(ctx context.Context, o shrink.ShrinkOptions, x *Explanation) error {
 	advised := c.design.Config
 	for o.Design = c.design; ; {
 		f, err := c.explainToUser(ctx, o)
-		if err = cmp.Or(err, c.err, ctx.Err()); err != nil {
-			return nil, err
+		if ctx.Err() != nil && c.underway != nil {
+			x.add(c.underway)
 		}
+		if err = cmp.Or(err, c.err, ctx.Err()); err != nil {
+			return err
+		}
+		c.underway = nil
 		x.add(f)
 		o.Design = fixed(o.Design, f.cure)
 		if f.New == "" || f.seen {
 			advised = f.cure.on(advised)
 		}
 		x.Fixes = difference(advised, c.design.Config).strings()
-		if single || len(f.cure) == 0 && f.New != "" || len(x.Failures) == maxFailures {
+		if x.Partial || len(f.cure) == 0 && f.New != "" || len(x.Failures) == maxFailures {
 			break
 		}
 		next, found := c.nextFailure(ctx, o.Design, x.Findings)
@@ -99,33 +122,33 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 	}
 	for _, f := range x.Failures {
 		if err := c.restoreCause(ctx, f, advised); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	if x.Partial = single; single || !x.Known {
-		return x, c.err
+	if x.Partial || !x.Known {
+		return c.err
 	}
 	// A fix for one failure may also have removed another that is no known finding, or is not confirmed as one.
 	switch v := c.classify(ctx); {
 	case v.New != nil:
 		o.Design, o.Property, o.Group = v.Design, v.New.Property, v.New.Group
 		f, err := c.explainToUser(ctx, o)
-		if err != nil {
-			return nil, err
+		if err = cmp.Or(err, ctx.Err()); err != nil {
+			return err
 		}
 		f.New = v.Why
 		x.add(f)
 	case v.doubt != nil && x.Unconfirmed == 0:
 		o.Design, o.Property, o.Group = v.doubt.design, v.doubt.problem.Property, v.doubt.problem.Group
 		f, err := c.explain(ctx, o, nil)
-		if err != nil {
-			return nil, err
+		if err = cmp.Or(err, ctx.Err()); err != nil {
+			return err
 		}
 		if f.unconfirmed() {
 			x.add(f)
 		}
 	}
-	return x, c.err
+	return c.err
 }
 
 // explainToUser explains the failure that o selects. An option that removes an unmet expectation may only shift the timing, so
@@ -209,16 +232,19 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 			return c.explainLimit(ctx, o, p, limit)
 		}
 	}
-	guess := c.guess(ctx, &o, keep)
+	guess, named := c.guess(ctx, &o, keep)
 	small, err := shrink.Shrink(ctx, c.scenario, o)
 	if err != nil {
 		return nil, err
 	}
 	original, _ := c.otherThanLimit(ctx, config, small.Original, small.Original.Group)
 	p := small.Problem
-	k := newConfirmation(ctx, small.Scenario, config, p, o.Invariants)
 	f := c.minimizedFailure(ctx, o, small, original)
+	if c.underway = f.stopped(named); ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
 	f.New = c.introduced(ctx, o.Design, p)
+	k := newConfirmation(ctx, small.Scenario, config, p, o.Invariants)
 	r := k.schedules[0].run(ctx, config)
 	occurred := c.occurred(ctx, config, original)
 	suspects := occurred.first(c.suspects(config, p.Property, r.Result, c.scenario, small.Scenario))
@@ -262,13 +288,33 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 
 // minimizedFailure describes the result of minimizing the original failure with o. It has no cause yet.
 func (c *inquiry) minimizedFailure(ctx context.Context, o shrink.ShrinkOptions, small *shrink.Shrunk, original runner.Problem) *Failure {
-	f := &Failure{Findings: []Finding{}, Original: original.Sentence, OriginalHarm: original.Harm, Reproduce: o.Found,
+	f := &Failure{Findings: []Finding{}, Fixes: []string{}, Original: original.Sentence, OriginalHarm: original.Harm, Reproduce: o.Found,
 		config: o.Design.Config, minimizing: o}
 	f.setMinimized(small)
-	if !c.trial.shows(ctx, c.design.Config, original) {
+	if !c.trial.shows(ctx, c.design.Config, original) && ctx.Err() == nil {
 		f.after = c.needed(ctx, o.Design.Config)
 	}
 	return f
+}
+
+// stopped returns a copy of f for an interrupted explanation, with the findings that account for it in the whole run.
+func (f *Failure) stopped(named mechanisms) *Failure {
+	early := *f
+	early.StoppedEarly, early.after = true, nil // an interrupted search for those fixes proves nothing
+	for _, name := range named {
+		early.Findings = append(early.Findings, describe(findingNamed(name), false))
+	}
+	return &early
+}
+
+// announce tells the caller of a minimization that these findings account for p.
+func (m mechanisms) announce(o shrink.ShrinkOptions, p runner.Problem) {
+	if o.OnFinding == nil {
+		return
+	}
+	for _, name := range m {
+		o.OnFinding(p.Property, name)
+	}
 }
 
 func (f *Failure) setMinimized(small *shrink.Shrunk) {
@@ -294,10 +340,14 @@ func (c *inquiry) restoreCause(ctx context.Context, f *Failure, allFixed protoco
 	if err != nil {
 		return err
 	}
-	f.setMinimized(small)
 	k := newConfirmation(ctx, small.Scenario, f.config, small.Problem, o.Invariants)
-	f.Schedules, f.Undone = k.cured(ctx, f.cure.on(f.config)), k.undone(ctx, f.cure.on(f.config))
-	return cmp.Or(k.schedules[0].err, ctx.Err())
+	schedules, undone := k.cured(ctx, f.cure.on(f.config)), k.undone(ctx, f.cure.on(f.config))
+	if err := cmp.Or(k.schedules[0].err, ctx.Err()); err != nil {
+		return err
+	}
+	f.setMinimized(small)
+	f.Schedules, f.Undone = schedules, undone
+	return nil
 }
 
 // worse returns the worst violation of each property that does more harm than f in the whole run, and that f's cure removes.
@@ -314,29 +364,34 @@ func (c *inquiry) worse(ctx context.Context, config protocol.Config, f *Failure)
 	return list
 }
 
-// guess returns a cure for the selected failure of the whole run, or nil. Many causes share a group, so it also has o keep the
+// guess returns a cure for the selected failure of the whole run, or nil, and the run's mechanisms that the cure addresses.
+//
+// Many causes share a group, so it also has o keep the
 // cause while minimizing: the cure must still work, and the mechanisms that it addresses must still occur. But once a smaller
 // scenario fails even with every fix, that failure is kept instead, because the cure may only have avoided the trigger of another
 // bug. That holds only for violations: any protocol misses an expectation once the steps that lead up to it are gone. No failure is
 // minimized into a known limit.
-func (c *inquiry) guess(ctx context.Context, o *shrink.ShrinkOptions, keep fix) fix {
+func (c *inquiry) guess(ctx context.Context, o *shrink.ShrinkOptions, keep fix) (f fix, named mechanisms) {
 	config := o.Design.Config
 	r := c.run(ctx, config)
 	p, found := selected(r.Result, o.Property, o.Group)
 	if !found {
-		return nil
+		return nil, nil
 	}
 	occurred := c.occurred(ctx, config, p)
 	suspects := occurred.first(c.suspects(config, p.Property, r.Result, c.scenario))
-	f := cure(config, suspects, keep, func(f fix) bool { return !c.shows(ctx, f.on(config), p) })
-	named := slices.DeleteFunc(slices.Clone(occurred), func(name string) bool { return !f.addresses(findingNamed(name)) })
+	f = cure(config, suspects, keep, func(f fix) bool { return !c.shows(ctx, f.on(config), p) })
+	named = slices.DeleteFunc(slices.Clone(occurred), func(name string) bool { return !f.addresses(findingNamed(name)) })
+	if c.err == nil { // after an error, every fix seems to work
+		named.announce(*o, p)
+	}
 	incurable, allFixed := len(f) == 0, allFixes(config, keep).on(config)
 	besideLimit := len(c.limitsIn(ctx, config)) > 0
 	o.Keep = func(s *format.Scenario, r *runner.Result) bool {
-		if besideLimit && c.limitWhenMinimized(ctx, s, config, p) != nil {
+		t := candidateTrial(s, r, *o)
+		if besideLimit && c.limitWhenMinimized(ctx, t, config, p) != nil {
 			return false
 		}
-		t := newTrial(s, runner.Options{Invariants: o.Invariants})
 		if !incurable && !t.shows(ctx, f.on(config), p) {
 			smaller, _ := selected(r, p.Property, p.Group)
 			return !slices.ContainsFunc(named, func(name string) bool { return !slices.Contains(t.occurred(ctx, config, smaller), name) })
@@ -344,11 +399,11 @@ func (c *inquiry) guess(ctx context.Context, o *shrink.ShrinkOptions, keep fix) 
 		if !incurable && p.Property == runner.Expectation {
 			return false
 		}
-		remains := t.shows(ctx, allFixed, p) && c.limitWhenMinimized(ctx, s, allFixed, p) == nil
+		remains := t.shows(ctx, allFixed, p) && c.limitWhenMinimized(ctx, t, allFixed, p) == nil
 		incurable = incurable || remains
 		return remains
 	}
-	return f
+	return f, named
 }
 
 // selected returns the highest-ranked failure of r with the given property and group, either of which may be empty.

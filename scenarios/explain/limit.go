@@ -84,25 +84,26 @@ func (c *inquiry) limitOfGroup(ctx context.Context, config protocol.Config, p ru
 	return c.limitBehind(ctx, config, p)
 }
 
-// limitWhenMinimized is limitOfGroup for the group of p in a smaller scenario, which has its schedule in its text.
-func (c *inquiry) limitWhenMinimized(ctx context.Context, s *format.Scenario, config protocol.Config, p runner.Problem) *mechanism.Limit {
+// limitWhenMinimized is limitOfGroup for the group of p in the trial of a smaller scenario.
+func (c *inquiry) limitWhenMinimized(ctx context.Context, t *trial, config protocol.Config, p runner.Problem) *mechanism.Limit {
 	smaller := *c
-	smaller.trial = newTrial(s, runner.Options{})
+	smaller.trial = t
 	p, _ = selected(smaller.run(ctx, config).Result, p.Property, p.Group)
 	return smaller.limitOfGroup(ctx, config, p)
 }
 
 // explainLimit minimizes failure p, which the limit causes, so that the limit remains its cause.
 func (c *inquiry) explainLimit(ctx context.Context, o shrink.ShrinkOptions, p runner.Problem, limit *mechanism.Limit) (*Failure, error) {
-	o.Keep = func(s *format.Scenario, _ *runner.Result) bool {
-		return c.limitWhenMinimized(ctx, s, o.Design.Config, p) == limit
+	o.Keep = func(s *format.Scenario, r *runner.Result) bool {
+		return c.limitWhenMinimized(ctx, candidateTrial(s, r, o), o.Design.Config, p) == limit
 	}
 	small, err := shrink.Shrink(ctx, c.scenario, o)
 	if err != nil {
 		return nil, err
 	}
 	f := c.minimizedFailure(ctx, o, small, small.Original)
-	f.Findings, f.Fixes = []Finding{describeLimit(limit)}, []string{}
+	f.Findings = []Finding{describeLimit(limit)}
+	c.underway = f.stopped(nil)
 	return f, nil
 }
 

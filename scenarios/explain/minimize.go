@@ -40,6 +40,7 @@ func Minimize(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (
 		cause := c.causeOf(search, p)
 		outOfTime = errors.Is(c.err, context.DeadlineExceeded)
 		if cause != nil {
+			cause.needed.announce(o, p)
 			last.reserve(stopMinimizing)
 		}
 		return cause.rule(last.Context())

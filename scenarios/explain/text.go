@@ -12,13 +12,13 @@ import (
 )
 
 // Text returns the explanation for a terminal: the run's lead, the new failures, and then the rest. Verbose adds the minimized
-// scenario of every failure, not only of new ones.
+// scenario of every failure, not only of new and unfinished ones.
 func (x *Explanation) Text(verbose bool) string {
 	var b strings.Builder
 	for _, early := range []bool{true, false} {
 		for i, f := range x.Failures {
 			if isNew := f.New != ""; early == (i == 0 || isNew) {
-				f.write(&b, verbose || isNew)
+				f.write(&b, verbose || isNew || f.StoppedEarly)
 			}
 		}
 	}
@@ -41,6 +41,8 @@ func (x *Explanation) writeVerdict(b *strings.Builder) {
 	count := fmt.Sprintf("%d of %s", x.Unconfirmed, spell.Several(len(x.Failures), "failure", "failures"))
 	const isNew = "new: the run has a failure that no finding or limit of this revision excuses"
 	switch {
+	case x.StoppedEarly:
+		b.WriteString("unknown: stopped early; the run may have other failures, which may be new\n")
 	case !x.Known && x.Unconfirmed > 0:
 		fmt.Fprintf(b, "%s; %s unconfirmed\n", isNew, count)
 	case !x.Known:
@@ -103,7 +105,9 @@ func (f *Failure) write(b *strings.Builder, scenario bool) {
 	if f.Unlisted && named {
 		wording.WriteFolded(b, "  Note:      ", "this is a further symptom of the finding, whose own scenario does not violate "+f.Property)
 	}
-	if len(f.Findings) == 0 && f.Property != runner.Expectation { // f.New has what is known about an unmet expectation
+	if f.StoppedEarly {
+		wording.WriteFolded(b, "  Note:      ", "stopped before the cause was confirmed; this is the smallest scenario so far")
+	} else if len(f.Findings) == 0 && f.Property != runner.Expectation { // f.New has what is known about an unmet expectation
 		b.WriteString("  The cause is unknown.\n")
 	}
 	if len(f.Fixes) > 0 {

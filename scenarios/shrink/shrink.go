@@ -40,6 +40,9 @@ type ShrinkOptions struct {
 	Keep func(*format.Scenario, *runner.Result) bool
 	// FindRule, if not nil, is called once with the original run and its failure. It returns the rule for that failure, or nil.
 	FindRule func(original *runner.Result, p runner.Problem) Rule
+	// OnFinding, if not nil, is called by package explain before it minimizes a violation of a property, for each finding whose mechanism
+	// the run shows and whose fix removes the violation. Shrink itself never calls it.
+	OnFinding func(property, finding string)
 }
 
 // Rule reports whether a smaller scenario, whose run has failure p, may be the result. It reports false if it runs out of time.
@@ -83,8 +86,9 @@ func (e *UnrepeatableError) Error() string {
 	return e.Name + " fails but is not deterministic, so it cannot be minimized: " + e.Differs.String()
 }
 
-// Shrink makes a failing scenario small, by delta debugging over its deviations and steps and by simpler acts, smaller
-// topology and fewer settings in turn, until none of it gets it any smaller. What is left fails by the same property in
+// Shrink makes a failing scenario small. It cuts the topology down in large steps. Then it tries delta debugging over the deviations and
+// steps, simpler acts, a smaller topology and fewer settings in turn, until none of them makes progress.
+// What is left fails by the same property in
 // the same group with the same harm, and has no worse violation that the original run lacks. When the context is done, the answer
 // is the best so far. The error is a *NoFailureError, an *UnrepeatableError, the context's before there was anything to answer,
 // or that of Run.
@@ -151,6 +155,7 @@ func (k *shrinker) minimize() {
 	// Hold back some runs, so that unused declarations go even when the steps use up the budget.
 	reserve := min(k.most/4, len(k.best.Clients)+len(k.best.Clusters))
 	k.most -= reserve
+	k.coarseTopology()
 	k.passes()
 	exhausted := k.over()
 	k.most += reserve

@@ -41,13 +41,19 @@ type target struct {
 	runner.Problem
 	ahead []runner.Problem // the failures that outrank it in the original run
 
+	statement string // the text of the step or expectation that failed; empty for a violation
+
 	committed bool // it is lost data, and the original run lost a record whose commit a producer was told of
 }
 
 func newTarget(r *runner.Result, p runner.Problem) target {
 	ranked := r.Ranked()
 	ahead := ranked[:slices.IndexFunc(ranked, func(q runner.Problem) bool { return alike(p, q) })]
-	return target{p, ahead, p.Harm == property.DataLost && losesCommitted(r)}
+	t := target{Problem: p, ahead: ahead, committed: p.Harm == property.DataLost && losesCommitted(r)}
+	if i := slices.IndexFunc(r.Failures, func(f runner.Failure) bool { return alike(f.Problem(), p) }); i >= 0 {
+		t.statement = r.Failures[i].Text
+	}
+	return t
 }
 
 func losesCommitted(r *runner.Result) bool {

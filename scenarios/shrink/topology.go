@@ -24,7 +24,7 @@ func (k *shrinker) topology() {
 		k.smaller(func(s *format.Scenario) { s.Clusters[i].Controllers = oneFewer(s.Clusters[i].Controllers) })
 	}
 	for i := range k.best.Topics {
-		k.fewerPartitions(k.best.Topics[i].Name)
+		k.fewerPartitions(k.best.Topics[i])
 		k.plainTopic(i)
 	}
 	for i := range k.best.Mirrors {
@@ -92,30 +92,34 @@ func (k *shrinker) smaller(change func(*format.Scenario)) {
 	}
 }
 
-// fewerBrokers takes brokers from a cluster, and replicas from the topics that have one on each of them.
+// fewerBrokers takes brokers from a cluster, one at a time.
 func (k *shrinker) fewerBrokers(cluster int) {
-	k.smaller(func(s *format.Scenario) {
-		c := &s.Clusters[cluster]
-		c.Brokers = oneFewer(c.Brokers)
-		for i := range s.Topics {
-			t := &s.Topics[i]
-			if t.On == c.Name && t.Replicas > c.Brokers {
-				t.Replicas, t.Assign = c.Brokers, nil
-				t.MinISR = min(t.MinISR, t.Replicas)
-			}
-		}
-	})
+	k.smaller(func(s *format.Scenario) { setBrokers(s, cluster, oneFewer(s.Clusters[cluster].Brokers)) })
 }
 
-// fewerPartitions takes partitions from the topics of a name on all clusters alike, so that both ends of a mirror match.
-func (k *shrinker) fewerPartitions(name string) {
-	k.smaller(func(s *format.Scenario) {
-		for i := range s.Topics {
-			if t := &s.Topics[i]; t.Name == name {
-				t.Partitions = oneFewer(t.Partitions)
-			}
+// setBrokers leaves a cluster with n brokers, and its topics with at most n replicas.
+func setBrokers(s *format.Scenario, cluster, n int) {
+	s.Clusters[cluster].Brokers = n
+	for i := range s.Topics {
+		if t := &s.Topics[i]; t.On == s.Clusters[cluster].Name && t.Replicas > n {
+			t.Replicas, t.Assign = n, nil
+			t.MinISR = min(t.MinISR, n)
 		}
-	})
+	}
+}
+
+// fewerPartitions takes partitions from the topics of a name on all clusters alike, so that both ends of a mirror match. It takes
+// half of them at a time, then a quarter, and so on.
+func (k *shrinker) fewerPartitions(topic format.Topic) {
+	for stride := max(topic.Partitions/2, 1); stride > 0; stride /= 2 {
+		k.smaller(func(s *format.Scenario) {
+			for i := range s.Topics {
+				if t := &s.Topics[i]; t.Name == topic.Name && t.Partitions > stride {
+					t.Partitions -= stride
+				}
+			}
+		})
+	}
 }
 
 // oneFewer counts down to 1.
