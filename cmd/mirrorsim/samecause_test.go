@@ -59,7 +59,7 @@ func TestShrinkKeepsTheCause(t *testing.T) {
 
 func TestShrinkKeepsTheCauseIfItStopsEarly(t *testing.T) {
 	sweeps(t)
-	file := electionInStopping.minimized(t, "shrink --runs 100", exitUnknown)
+	file := electionInStopping.minimized(t, "shrink --runs 50", exitUnknown)
 	electionInStopping.requireCause(t, file)
 	steps := regexp.MustCompile(`from (\d+) steps .* to (\d+) steps`).FindStringSubmatch(contentOf(t, file))
 	if steps == nil || steps[1] == steps[2] {

@@ -120,7 +120,7 @@ func (f *failingRun) minimizing(x *source, progress func(shrink.ShrinkProgress))
 
 // noteFinding names a finding before the minimizing, which takes far longer than finding it.
 func noteFinding(diag io.Writer, property, finding string) {
-	fmt.Fprintf(diag, "mirrorsim: note: the run shows %s, whose fix removes the violation of %s; minimizing\n", finding, property)
+	fmt.Fprintf(diag, "mirrorsim: note: the violation of %s follows the mechanism of %s; minimizing\n", property, finding)
 }
 
 // unusable reports why x has no failure to work on. It accepts what the run fails by, or else want: a run that has one.

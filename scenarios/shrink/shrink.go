@@ -41,7 +41,7 @@ type ShrinkOptions struct {
 	// FindRule, if not nil, is called once with the original run and its failure. It returns the rule for that failure, or nil.
 	FindRule func(original *runner.Result, p runner.Problem) Rule
 	// OnFinding, if not nil, is called by package explain before it minimizes a violation of a property, for each finding whose mechanism
-	// the run shows and whose fix removes the violation. Shrink itself never calls it.
+	// precedes the violation, if fixing those findings removes it. Shrink itself never calls it.
 	OnFinding func(property, finding string)
 }
 
