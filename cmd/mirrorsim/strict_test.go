@@ -217,7 +217,7 @@ func TestVerifyIsInconclusiveOnAnUndecidedRun(t *testing.T) {
 }
 
 func TestDocumentedRollingRestartStopsOneBrokerAtATime(t *testing.T) {
-	_, recipe, _ := strings.Cut(contentOf(t, "../../docs/scenario-language.md"), "for each broker:\n\n```scn\n")
+	_, recipe, _ := strings.Cut(contentOf(t, "../../docs/runbook-reference.md"), "for each broker:\n\n```scn\n")
 	recipe, _, _ = strings.Cut(recipe, "```")
 	steps := "produce p B/orders-0 1\n"
 	for _, broker := range []string{"b0", "b1", "b2"} {

@@ -10,7 +10,7 @@ import (
 	"mirrorsim/scenarios/history"
 )
 
-// languageRules has the exact rules of the statements that docs/scenario-language.md only introduces.
+// languageRules has the exact rules of the statements that docs/runbook-reference.md only introduces.
 //
 //go:embed language.txt
 var languageRules string
@@ -25,7 +25,7 @@ func helpTopics() []*cobra.Command {
 	}, {
 		Use:   "language",
 		Short: "Fault kinds, failpoints, loss categories, warnings and the exact rules of scenario statements",
-		Long: "Names and rules for scenario files. Start with docs/scenario-language.md.\n\n" +
+		Long: "Names and rules for scenario files. Start with docs/runbook-reference.md.\n\n" +
 			plainTables(languageTables()) + "\n" + languageRules,
 	}}
 }

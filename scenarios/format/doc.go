@@ -1,5 +1,5 @@
 // Package format parses, builds and prints scenarios. It does not run them; packages runner and mirrortest do.
-// docs/scenario-language.md describes the text form, the .scn file.
+// docs/runbook-reference.md describes the text form, the .scn file.
 //
 // [Parse] reads a file into a [Scenario], and reports a mistake as a [SyntaxError] with its line. [Build] applies the same checks and
 // defaults to a Scenario made of Go values. [Scenario.String] prints text that parses to the same scenario.
@@ -20,5 +20,5 @@ package format
 //
 //  1. Implement format.Act with a parser, and list its keyword in step.go. If "expect error" may follow it, list it in expect_error.go.
 //  2. Perform it in scenarios/runner: an admin request in request.go, anything else in act.go.
-//  3. Describe it in docs/scenario-language.md. To have it drawn at random, add it to scenarios/generate, which changes what every seed
+//  3. Describe it in docs/runbook-reference.md. To have it drawn at random, add it to scenarios/generate, which changes what every seed
 //     means. "mirrorsim brokers" refuses the step until scenarios/brokers/internal/drive can perform it.

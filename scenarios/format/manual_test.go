@@ -8,10 +8,10 @@ import (
 	"mirrorsim/faults"
 )
 
-// blocks are the fenced blocks of docs/scenario-language.md that are marked so.
+// blocks are the fenced blocks of docs/runbook-reference.md that are marked so.
 func blocks(t *testing.T, mark string) []string {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/scenario-language.md")
+	page, err := os.ReadFile("../../docs/runbook-reference.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -78,7 +78,7 @@ func TestManualExamplesAreOneScenario(t *testing.T) {
 
 // TestManualShowsARealError parses the three lines that the error example of the page is about.
 func TestManualShowsARealError(t *testing.T) {
-	page, err := os.ReadFile("../../docs/scenario-language.md")
+	page, err := os.ReadFile("../../docs/runbook-reference.md")
 	if err != nil {
 		t.Fatal(err)
 	}

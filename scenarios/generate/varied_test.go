@@ -80,7 +80,7 @@ func (f features) addFields(path string, v reflect.Value) {
 // manualExamples returns the examples of the language's manual, which have every statement and form one scenario.
 func manualExamples(t *testing.T) *format.Scenario {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/scenario-language.md")
+	page, err := os.ReadFile("../../docs/runbook-reference.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -89,7 +89,7 @@ func manualExamples(t *testing.T) *format.Scenario {
 		lines, _, _ := strings.Cut(block, "```")
 		text = append(text, lines...)
 	}
-	s, err := format.Parse("scenario-language.md", text)
+	s, err := format.Parse("runbook-reference.md", text)
 	if err != nil {
 		t.Fatal(err)
 	}
