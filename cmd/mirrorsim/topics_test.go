@@ -1,7 +1,9 @@
 package main
 
 import (
+	"errors"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -40,6 +42,26 @@ mirror m from A to B
 `
 	if _, err := format.Parse("help language", []byte(declarations+strings.Join(examples, ""))); err != nil {
 		t.Error(err)
+	}
+}
+
+// The error for an unknown keyword shows only the nearest few, and points to the language topic for the rest.
+func TestLanguageTopicListsEveryKeyword(t *testing.T) {
+	for start, heading := range map[string]string{
+		"":       "A statement begins with one of:",
+		"until":  `"until" is followed by one of:`,
+		"expect": `"expect" is followed by one of:`,
+	} {
+		var refusal *format.SyntaxError
+		if _, err := format.Parse("x.scn", []byte("scenario x\ncluster A brokers=1\n"+start+" zzz\n")); !errors.As(err, &refusal) {
+			t.Fatalf("%s zzz: got %v, want a syntax error", start, err)
+		}
+		_, list, _ := strings.Cut(languageRules, heading)
+		list, _, _ = strings.Cut(list, ".")
+		got := strings.Fields(strings.ReplaceAll(list, ",", ""))
+		if len(got) == 0 || !slices.Equal(got, refusal.Want) {
+			t.Errorf("%s %q, want %q", heading, got, refusal.Want)
+		}
 	}
 }
 
