@@ -45,7 +45,7 @@ var acceptingRunbooks = []string{
 const (
 	missedRetention = `"retention.ms of orders on west" is \d+ after the failover`
 	noRetriesLeft   = `"west/orders-0" ends FAILED: [^;]* with no retries left`
-	stopBeforeSync  = "Caused by line \\d+ .`stop orders in to-west`.: .* Add `wait 2m` before it"
+	stopBeforeSync  = "Caused by line \\d+ .`stop orders in to-west`.: .* Add `until caught-up [^`]+` before it"
 	anyReversal     = "mirror only that topic"
 	westToEast      = "real clients were on west when those records were written, " + anyReversal + " from west to east instead"
 	eastToWest      = "real clients were on east when those records were written, " + anyReversal + " from east to west instead"
@@ -97,8 +97,8 @@ var acceptanceResults = map[string]rightResult{
 		want: truncates(30, "east", 40, "west") + ".* " + eastToWest},
 
 	"later-election-blamed":      {exit: 1, want: "1 record of A/t Caused by line 14 .`elect A/t-0`"},
-	"retention-override-removed": {exit: 1, want: "2 records of west/orders Caused by line 18 .* no sync copies", unwanted: "`wait 2m`"},
-	"same-log-already-there":     {exit: 1, want: "Caused by line 17 .`fault disk-error.*`until hw ", unwanted: "add `until same-log`"},
+	"retention-override-removed": {exit: 1, want: "2 records of west/orders Caused by line 18 .* no sync copies", unwanted: "`wait 2m`|caught-up"},
+	"same-log-already-there":     {exit: 1, want: "Caused by line 17 .`fault disk-error.*`until caught-up ", unwanted: "add `until same-log`"},
 	"slow-overlapping-faults":    {exit: 0},
 	"standby-below-min-isr":      {exit: 0, want: "running on west but below its minimum ISR, 10 behind"},
 	"standby-broker-fenced":      {exit: 4, want: `fenced \(west2\): west/orders\. .*INVALID_REPLICATION_FACTOR`},

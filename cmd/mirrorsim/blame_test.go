@@ -64,19 +64,19 @@ func TestALossIsBlamedOnWhatTheFactsEstablish(t *testing.T) {
 		step, cause string
 		remedy      []string // further edits, as the cause advises them
 	}{
-		"the stop of the failback": {wrongStop, nil, "stop out in A/m", "COMMIT marker from B. .* add `until same-log` before line",
+		"the stop of the failback": {wrongStop, nil, "stop out in A/m", "COMMIT marker from B. .* add `until caught-up [^`]+` before line",
 			[]string{"at 60576ms stop", "until same-log B/out A/out\nstop"}},
 		"a stop before the commit": {lostMarker, []string{losesMarker, "", "wait 2m\n", "", "until writable west/*",
 			"until writable west/*\ncommit tx"},
-			stop, "Commit the transaction, and then add `until same-log`", nil},
+			stop, "Commit the transaction, and then add `until caught-up [^`]+`", nil},
 		"a stop after the commit": {lostMarker, []string{losesMarker, "", "wait 2m\n",
 			"", stop, "fault delay east>west by=1s\ncommit tx\n" + stop},
-			stop, "caught up with [^.]*. Stop the producers and add `until same-log`",
+			stop, "caught up with [^.]*. Stop the producers and add `until caught-up [^`]+`",
 			[]string{stop, "until same-log east/* west/*\n" + stop}},
 		"a stop after a wait that gave up": {lostMarker, []string{losesMarker, "", "wait 2m\n", "", stop,
 			"fault delay east>west by=1s\ncommit tx\nuntil same-log east/* west/* within 10ms or-go-on\n" + stop},
 			stop, `caught up with [^.]*\.$`, nil},
-		"the stop after a drill": {"blames-the-drill", nil, stop, "add `until same-log` before line",
+		"the stop after a drill": {"blames-the-drill", nil, stop, "add `until caught-up [^`]+` before line",
 			[]string{stop, "until same-log east/* west/*\n" + stop}},
 		"the election that removed the marker": {lostMarker, nil, election, `lacks their COMMIT marker\.$`, nil},
 

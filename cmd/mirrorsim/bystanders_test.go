@@ -8,7 +8,7 @@ const bystanderInputs = "bystanders/"
 const (
 	resumedBehind = "g resumed west/orders-0 at offset 5, but had last committed offset 12 on east"
 	lateCommit    = `\. No offset sync copied that commit before line \d+ `
-	anyWait       = "`wait 2m`"
+	anyWait       = "(`wait 2m`|`until caught-up)"
 	useEarliest   = `Use reset=earliest\.`
 	memberOnWest  = "Caused by line [0-9]+ .`consume g west/local-.`.: this member"
 	notCovered    = "not cover"
@@ -27,7 +27,7 @@ func TestNoBystanderIsBlamed(t *testing.T) {
 	checkEachRunbook(t, bystanderInputs, map[string]rightResult{
 		"group-moves-before-the-sync": {exit: 1, want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m` before line"},
 		"healthy-rewind-blamed": {exit: 1, unwanted: "moved the offset",
-			want: "at offset 10, but had last committed offset 12 on west" + lateCommit + ".`stop orders in to-east`.. Add `wait 2m`"},
+			want: "at offset 10, but had last committed offset 12 on west" + lateCommit + ".`stop orders in to-east`.. Add `until caught-up [^`]+`"},
 		"deleted-mirror-hides-a-cause": {exit: 1,
 			want: "at offset 10, but had last committed offset 20 on fra. It had a member on dub .* Put `leave invoicer on dub`"},
 

@@ -20,12 +20,12 @@ func TestCausesAgreeWithTheRun(t *testing.T) {
 		"skipped-called-lost": {exit: 1, want: "group g has skipped records of orders-0, which may be why", unwanted: "lost records"},
 		"not-expired": {command: withAllAdvice, exit: 1,
 			want: "neither that record nor a newer one of the key", unwanted: "tombstone|delete.retention"},
-		"which-step": {exit: 1, want: "Add `wait 2m` before line 18", unwanted: "before this step|leave"},
+		"which-step": {exit: 1, want: "Add `until caught-up [^`]+` before line 18", unwanted: "before this step|leave"},
 
 		"group-returns-to-the-old-source": {exit: 1, want: "leaves g on east .* will miss any further records", unwanted: "never gets"},
 
 		"group-has-left-already":   {exit: 1, want: "Before line 28 .* `" + resetToFirstSkip + "`", unwanted: "leave\\b|`wait"},
-		"failback-blames-the-stay": {exit: 1, want: "Add `wait 2m` before line 38", unwanted: "Shorten|wait 8d|the loss is"},
+		"failback-blames-the-stay": {exit: 1, want: "Add `until caught-up [^`]+` before line 38", unwanted: "Shorten|wait 8d|the loss is"},
 		"producer-moved-as-advised": {exit: 1, unwanted: "transaction|refused with OUT_OF_ORDER",
 			want: "PRODUCER_EPOCH" + sharedProducerID},
 
@@ -80,11 +80,11 @@ func TestCausesFollowTheFacts(t *testing.T) {
 		"a tombstone does expire": {"not-expired", []string{lateWrites, deletion},
 			rightResult{exit: 1, want: "the tombstone expired on ams .* raise delete.retention.ms"}},
 		"the group has not left": {"which-step", []string{"leave g on fra", "wait 6s"},
-			rightResult{exit: 1, want: "Have the group leave, and add `wait 2m` before line 18"}},
+			rightResult{exit: 1, want: "Have the group leave, and add `until caught-up [^`]+` before line 18"}},
 		"the group has read some": {"group-returns-to-the-old-source", []string{"wait 10s", "produce pw west/orders-0 3\nwait 10s"},
 			rightResult{exit: 1, want: "never gets 3 of the 7 records"}},
 		"no sync after a drill": {"group-has-left-already", append([]string{"wait 2m\n", ""}, readsOnTheSource...),
-			rightResult{exit: 1, want: "Add `wait 2m` before line 28 .`stop", unwanted: `leave\b|reset-offset`}},
+			rightResult{exit: 1, want: "Add `until caught-up [^`]+` before line 28 .`stop", unwanted: `leave\b|reset-offset`}},
 		"the group stays after a drill": {"group-has-left-already",
 			[]string{"leave g on west", "wait 6s\nfault pause g for 150s", "consume g west/orders\nwait", "wait"},
 			rightResult{exit: 1, want: "Put `leave g on west` before line 22. Before you start .* `" + resetToFirstSkip}},

@@ -13,7 +13,7 @@ const (
 )
 
 // restartAdvice matches the advice on a stop of a stopped topic whose source is still in use.
-const restartAdvice = "if you mean to fail over to west and the real clients are on east, add `start .*`until same-log .*" + costOfAStart
+const restartAdvice = "if you mean to fail over to west and the real clients are on east, add `start .*`until caught-up .*" + costOfAStart
 
 var conditionResults = map[string]rightResult{
 	"clients-return-first": {command: withAllAdvice, exit: 1,
@@ -28,7 +28,7 @@ var conditionResults = map[string]rightResult{
 	"delete-records-repeated":         {exit: 1, want: "again with `delete-records west/orders-0 before=10` .* or delete new records"},
 	"mirror-forgotten-after-failback": {exit: 1, want: "scn:27: .*pay is already STOPPED.* " + restartAdvice},
 	"processor-on-the-standby":        {exit: 1, want: "if production is to move there, promote its output topics"},
-	"production-without-a-stop":       {exit: 1, want: "`until same-log`, a `stop` of the topic.* " + costOfAStop},
+	"production-without-a-stop":       {exit: 1, want: "`until caught-up`, a `stop` of the topic.* " + costOfAStop},
 	"stop-a-paused-mirror": {exit: 1, want: "orders is PAUSED .*; end the fault.* paused on west, 20 behind",
 		unwanted: "stop a"},
 	"stop-the-rest": {exit: 1, want: "scn:20: .*sales is already STOPPED.* clients are on new, leave sales out"},

@@ -19,9 +19,8 @@ func TestOnlyTheFixOfTheFindingBesideARaceIsNamed(t *testing.T) {
 }
 
 func TestAMissingWaitIsNamedInsteadOfAFix(t *testing.T) {
-	const file, stop, wait = "testdata/advice/fix-instead-of-until.scn", "stop orders in to-east\n", "until state east/orders=MIRRORING"
-	const advice = "(line |scn:)21: .*`stop orders in to-east` came too early, so add `" + wait +
-		"` and `until same-log west/orders east/orders` before it. With that, the run passes"
+	const file, stop, wait = "testdata/advice/fix-instead-of-until.scn", "stop orders in to-east\n", "until caught-up orders in to-east"
+	const advice = "(line |scn:)21: .*`stop orders in to-east` came too early, so add `" + wait + "` before it. With that, the run passes"
 	for _, line := range []string{oneRun, "scenarios verify --seeds 0", "scenarios verify --seeds 0 --allow-known", "explain"} {
 		wantText(t, line+" "+file, 1, "stop-from", advice)
 	}

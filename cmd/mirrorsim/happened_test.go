@@ -9,7 +9,7 @@ const (
 	reachability   = "can(not)? be reached"
 	slowLink       = "line [0-9]+ .`fault delay east>west by=31s`. delays the link to the source, east, beyond the request timeout of 30s"
 	waveMember     = "`consume etl new/logs-.`.: this member of etl on new .* A sync skips a group that has a member there.* "
-	waveStep       = "Put `leave etl on new` and then `wait 2m` before line [0-9]+ .`stop orders in mig`"
+	waveStep       = "Put `leave etl on new` and then `until caught-up [^`]+` before line [0-9]+ .`stop orders in mig`"
 	rewound        = "the offset sync moved the offset of g for west/orders-0 back from 5 to 2"
 	lateWrite      = "Caused by line [0-9]+ .`produce pe east/orders-0 2`"
 	startTruncated = "it made east a copy of west, and so truncated"

@@ -6,7 +6,7 @@ import "testing"
 const intentInputs = "intent/"
 
 const (
-	waitBeforeTheStop = "Add `wait 2m` before line [0-9]+"
+	waitBeforeTheStop = "Add `until caught-up [^`]+` before line [0-9]+"
 	stopEndedTheSync  = "Caused by line [0-9]+ .`stop orders in to-west`.: it ended the sync .* " + waitBeforeTheStop
 	stopOmitsAudit    = "audit is FAILED .* not covered by line [0-9]+ .`stop orders in to-west`.*; " + endItIfItStays
 	endItIfItStays    = "if the topic is meant to stay on east, " + endTheFault
@@ -28,7 +28,7 @@ func TestCausesAndAdviceRestOnFacts(t *testing.T) {
 
 		"resume-advice-blocks-failover": {exit: 1, want: catchUpOrResume},
 		"rollback-advice-ends-early": {command: withAllAdvice, exit: 1,
-			want: "from ams to fra instead[^.]*. If those clients are to move to fra, .* `until same-log` .* offset sync, `stop` the topic"},
+			want: "from ams to fra instead[^.]*. If those clients are to move to fra, .* `until caught-up`, `stop` the topic"},
 
 		"deleted-topic-blocks-the-stop": {command: withAllAdvice, exit: 1, want: "was refused .*" + leaveOutRetired + ".* ends FAILED"},
 	})

@@ -27,7 +27,7 @@ func TestTheCauseOfALoss(t *testing.T) {
 		"advice/production-line-mislabels-loss": {1, "old source",
 			"stopped mirror never .* Not mirrored before the failover: 4 records"},
 		"advice/stop-truncates-mirrored-records": {1, "Not mirrored|same-log",
-			"truncated by the stop: 2 records .* for the high watermark"},
+			"truncated by the stop: 2 records .* Add `until caught-up"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

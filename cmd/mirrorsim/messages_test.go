@@ -111,7 +111,7 @@ func TestNoWaitIsAdvisedForARefusalThatNeedsAFix(t *testing.T) {
 func TestAWaitIsAdvisedForARefusalThatCameTooEarly(t *testing.T) {
 	const name, sameLog = messageInputs + "forgotten-start", "until same-log east/orders west/orders\n"
 	early := rightResult{command: "scenarios verify --seeds 0", exit: 1, unwanted: "see the finding",
-		want: "add `until state .* `until same-log"}
+		want: "add `until caught-up"}
 	early.check(t, variantOf(t, name, sameLog, "start orders in to-west\n",
 		"until writable west/orders\n", "fault crash east for 1s\nwait 1m\n"))
 }

@@ -112,9 +112,9 @@ func TestNoExamplePassesWithAStepLeftOut(t *testing.T) {
 	}
 }
 
-// Both clusters are then STOPPED, so only the final write shows that audit has moved.
+// Both clusters are then STOPPED, so their states do not show that audit has moved.
 func TestTheMigrationFailsIfItsRollbackMovesEveryTopic(t *testing.T) {
 	tooWide := strings.NewReplacer("start orders in to-east", "start * in to-east", "stop orders in to-east", "stop * in to-east")
 	runbook := tooWide.Replace(contentOf(t, shippedRunbooks+"migration.scn"))
-	rightResult{exit: 1, want: "Written to the old source after the failover: 1 record of west/audit"}.check(t, runbook)
+	rightResult{exit: 1, want: "is not met: audit is in production on east"}.check(t, runbook)
 }

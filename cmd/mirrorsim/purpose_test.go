@@ -17,7 +17,7 @@ const (
 	endTheFault  = "end the fault"
 	deletesOwn   = "if west is the standby and its real topic is empty too, add `delete-topics orders on west` before"
 	omitsPay     = "did not fail over, because line [0-9]+ .`stop .* pay is FAILED [^;]* not covered by line [0-9]+ .`stop [^;]*" + noRemedy
-	startAndSync = "add `start orders in to-west`, `until state west/orders=MIRRORING`, `wait 2m`(,| and) `until same-log east/orders"
+	startAndSync = "add `start orders in to-west` and `until caught-up orders in to-west`"
 	switchToWest = "if you mean to fail over to west and the real clients are on east, " + startAndSync
 )
 

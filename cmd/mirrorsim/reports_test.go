@@ -13,7 +13,7 @@ const reportInputs = "reports/"
 
 const (
 	fourSkipped    = "Skipped by group g: 4 records .*"
-	waitForASync   = "Have the group leave|Add `wait \\w+` before line"
+	waitForASync   = "Have the group leave|Add `(wait \\w+|until caught-up [^`]+)` before line"
 	blamesMember   = `Caused by line \d+ ..consume g west/users[^)]*.: this member of g on west `
 	noSyncCopied   = "Cause: no sync copied the group's offset to west .* group coordinators of both east and west"
 	completesAStop = "completes the pending stop[^;]* loses what the copy lacks"
@@ -25,7 +25,7 @@ func TestReportsStateOnlyWhatIsKnown(t *testing.T) {
 		"hazard-hides-a-loss": {exit: 1, want: "violated: a hazard; 2 lost records and 1 unmet expectation; "},
 
 		"member-on-the-standby": {exit: 1,
-			want: fourSkipped + blamesMember + ".* Put `leave g on west` and then `wait 2m` before line 30 ", unwanted: waitForASync},
+			want: fourSkipped + blamesMember + ".* Put `leave g on west` and then `until caught-up [^`]+` before line 30 ", unwanted: waitForASync},
 		"coordinator-down-during-the-sync": {exit: 1, want: fourSkipped + noSyncCopied, unwanted: "`wait|[Cc]aused by"},
 		"ten-minute-sync":                  {exit: 1, want: fourSkipped + "Add `wait 11m` before line 23"},
 
@@ -77,7 +77,7 @@ func TestTheCausesAndRemediesOfAnUnsyncedOffset(t *testing.T) {
 		"a longer wait with a member": {member, []string{"wait 2m", "wait 20m"}, skips(blamesMember)},
 		"no wait with a member":       {member, []string{"wait 2m\n", ""}, skips(blamesMember)},
 		"the member leaves too late": {member, []string{stop, "leave g on west\n" + stop},
-			skips(blamesMember + "stayed until .* Add `wait 2m` between")},
+			skips(blamesMember + "stayed until .* Add `until caught-up [^`]+` between")},
 		"a member and no stop":       {member, []string{promote, "", write, "produce app east/orders-0 1\n"}, skips(blamesMember)},
 		"a wait of under 2 minutes":  {down, []string{"wait 2m", "wait 90s"}, skips(noSyncCopied)},
 		"no coordinator and no stop": {down, []string{promote, "", write, "produce app east/orders-0 1\n"}, skips(noSyncCopied)},
@@ -89,7 +89,7 @@ func TestTheCausesAndRemediesOfAnUnsyncedOffset(t *testing.T) {
 			skips("no sync copied .* hub did not have it either")},
 
 		"the stop comes too soon": {member, []string{"wait 2m\n", "leave g on west\n"},
-			rightResult{exit: 1, want: "Add `wait 2m` before line 30"}},
+			rightResult{exit: 1, want: "Add `until caught-up [^`]+` before line 30"}},
 	})
 }
 

@@ -24,13 +24,13 @@ func earlyMove(right rightResult, edits ...string) runbookVariant {
 func TestRereadingAfterALateCommit(t *testing.T) {
 	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
 		"the group commits after the stop": earlyMove(
-			rightResult{want: resumedBehind + lateCommit + ".`stop orders in m`.. Have the group leave, and add `wait 2m`"},
+			rightResult{want: resumedBehind + lateCommit + ".`stop orders in m`.. Have the group leave, and add `until caught-up [^`]+`"},
 			leaveEast, promoteWest+leaveEast),
 		"the topic is paused first": earlyMove(
 			rightResult{want: resumedBehind + lateCommit + ".`pause orders in m`.. Add `wait 2m`"},
 			consumeWest, copyCaughtUp+"pause orders in m\nwait 5m\n"+promoteWest+consumeWest),
 		"the mirror is deleted first": earlyMove(
-			rightResult{want: resumedBehind + lateCommit + ".`stop orders in m`.. Add `wait 2m`"},
+			rightResult{want: resumedBehind + lateCommit + ".`stop orders in m`.. Add `until caught-up [^`]+`"},
 			consumeWest, promoteWest+"delete m\n"+consumeWest),
 		"the group moves in two steps": earlyMove(
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/local-.`.. Add `wait 2m`"},
@@ -94,7 +94,7 @@ func TestRereadingAfterARewind(t *testing.T) {
 				"consume g east/orders\nwait 10s\n"+leaveEast+promoteWest,
 			"reads g=12", "committed g west/orders-0=20"),
 		"a wait would copy a later commit": earlyMove(
-			rightResult{want: "offset 20 on east" + lateCommit + ".`stop orders in m`.. Add `wait 2m`", unwanted: "moved the offset"},
+			rightResult{want: "offset 20 on east" + lateCommit + ".`stop orders in m`.. Add `until caught-up [^`]+`", unwanted: "moved the offset"},
 			consumeWest+"wait 1m\n", "produce p east/orders-0 8\n"+consumeWest+"wait 1m\nleave g on west\nwait 3m\n"+
 				"consume g east/orders\nwait 10s\n"+leaveEast+promoteWest+consumeWest+"wait 1m\n"),
 		"a commit during a pause overtakes no rewind": earlyMove(

@@ -39,12 +39,12 @@ func guessWaits(s *format.Scenario, r *runner.Result, recovers ...*format.Operat
 		if !ok || !failedStep(s, r, step) {
 			continue
 		}
-		x := waitBefore(s, i, a, stepsOf(recovers), nil)
+		x := waitBefore(s, i, a, stepsOf(recovers))
 		if x == nil {
 			continue
 		}
 		if a.Request == format.StopTopics {
-			x.CaughtUp = waitBefore(s, i, a, stepsOf(recovers), sameLogWaits(s.FindMirror(a.Mirror), a.Topics))
+			x.CaughtUp = catchUpBefore(s, i, a, stepsOf(recovers))
 		}
 		guesses = append(guesses, *x)
 	}
@@ -88,20 +88,21 @@ func wholeTopic(cluster, topic string) format.TP {
 	return format.TP{Cluster: cluster, Topic: topic, Partition: format.AllPartitions}
 }
 
-func sameLogWaits(mirror *format.Mirror, topics []string) (waits []format.Step) {
-	for _, topic := range topics {
-		same := format.SameLog{A: wholeTopic(mirror.From, topic), B: wholeTopic(mirror.To, topic)}
-		waits = append(waits, format.Step{Do: &format.Until{Cond: format.Becomes{Expectation: same}}})
+// catchUpBefore is waitBefore with a wait until the copy has everything.
+func catchUpBefore(s *format.Scenario, index int, a *format.Operate, steps []format.Step) *waitGuess {
+	steps = append(steps, format.Step{Do: &format.Until{Cond: format.CaughtUp{Topics: a.Topics, Mirror: a.Mirror, All: a.All}}})
+	built, err := format.Build(withSteps(s, index, steps))
+	if err != nil {
+		return nil
 	}
-	return waits
+	return &waitGuess{Request: s.Steps[index], Added: quoted(steps), Scenario: built}
 }
 
-// waitBefore returns the guess for the request a, which is the step at an index of s, or nil. Its waits for a state stand between
-// steps and laterWaits.
+// waitBefore returns the guess for the request a, which is the step at an index of s, or nil. Its waits for a state follow steps.
 //
 // A mirror that retries a dead source passes through MIRRORING too, and a wait for that only wins a race. The guess therefore also
 // expects that no retry is under way, so its run fails in that case.
-func waitBefore(s *format.Scenario, index int, a *format.Operate, steps, laterWaits []format.Step) *waitGuess {
+func waitBefore(s *format.Scenario, index int, a *format.Operate, steps []format.Step) *waitGuess {
 	state, known := acceptedIn[a.Request]
 	mirror := s.FindMirror(a.Mirror)
 	if !known || mirror == nil || len(a.Topics) == 0 {
@@ -110,7 +111,6 @@ func waitBefore(s *format.Scenario, index int, a *format.Operate, steps, laterWa
 	for _, topic := range a.Topics {
 		steps = append(steps, format.Step{Do: &format.Until{Cond: format.StateIs{TP: wholeTopic(mirror.To, topic), State: state}}})
 	}
-	steps = append(steps, laterWaits...)
 	waiting := withSteps(s, index, steps)
 	for _, topic := range a.Topics {
 		steady := format.Expect{After: index + len(steps), Do: format.AttemptsAre{TP: wholeTopic(mirror.To, topic)}}

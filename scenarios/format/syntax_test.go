@@ -265,7 +265,7 @@ func TestMalformedRequests(t *testing.T) {
 func TestMalformedExpectations(t *testing.T) {
 	table := []struct{ text, want string }{
 		{"expect leos A/t-0=1", `"leos": unknown expectation (did you mean leo?); accepted: ` +
-			"leo, log, lso, lost, reads and 38 more (`mirrorsim help language` lists them)"},
+			"leo, log, lso, lost, reads and 40 more (`mirrorsim help language` lists them)"},
 		{"expect leo A/t-0@a7=1", `"A/t-0@a7=1": cluster A has no broker a7; accepted: a0, a1`},
 		{"expect leo A/t-0=1 on-schedule wild", `"wild": unexpected word; accepted: calm`},
 		{"expect log A/t-0=0-2",

@@ -29,7 +29,7 @@ stop t in m
 until writable B/t
 commit tx
 `).Table()
-	wantIn(t, table, "Commit the transaction, and then add `until same-log`")
+	wantIn(t, table, "Commit the transaction, and then add `until caught-up t in m`")
 }
 
 func TestRecordsAreNotInFlightBeforeTheirMirrorHasStarted(t *testing.T) {

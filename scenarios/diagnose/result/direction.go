@@ -88,9 +88,8 @@ func (q *directions) adviseReversal(c cause, t *truncation, b expect.Breach, lea
 	const reversal = "%[1]s an affected topic's real clients were on %[2]s when those records were written, " +
 		"mirror only that topic from %[2]s to %[3]s instead%[4]s."
 	c = c.orElse(directionSection, reversal, lead, t.destination, t.source, q.oppositeStart(t))
-	return c.orElse(directionSection, "If those clients are to move to %s, close them first, wait for MIRRORING, "+
-		"add `until same-log` and then %s for the offset sync, `stop` the topic in that mirror, and add `until writable`.",
-		t.source, q.syncInterval().WaitStep())
+	return c.orElse(directionSection, "If those clients are to move to %s, close them first, add `until caught-up`, "+
+		"`stop` the topic in that mirror, and add `until writable`.", t.source)
 }
 
 // oppositeStart returns a clause with the step that mirrors in the other direction than t, or "" if the scenario has no such mirror.
@@ -112,8 +111,8 @@ func (q *directions) adviseFailback(c cause, b expect.Breach, w, promotion *entr
 		return c
 	}
 	return c.advise("If they are real records, they need a reverse mirror before production returns. Before %[1]v, `start` the topic in "+
-		"a mirror from %[2]s to %[3]s, which discards what was written only to %[3]s. Wait for MIRRORING, add %[4]s and `until same-log`, "+
-		"then `stop` it and add `until writable`.", back, promoted, home, q.syncInterval().WaitStep())
+		"a mirror from %[2]s to %[3]s, which discards what was written only to %[3]s. Add `until caught-up`, "+
+		"then `stop` it and add `until writable`.", back, promoted, home)
 }
 
 // returnTo returns the first step after m that names cluster c as the topic's production or writes to the topic there, or nil.

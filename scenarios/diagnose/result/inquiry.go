@@ -178,12 +178,28 @@ func (q *inquiry) awaitsSameLog(c id.Cluster, from, to moment) bool {
 		return log == here || wholeTopic && log.Cluster == here.Cluster && log.Node == ""
 	}
 	wait := q.log.Steps.First(from, timeline.Is(func(a *format.Until) bool {
+		if caughtUp, ok := a.Cond.(format.CaughtUp); ok {
+			m := q.scenario.FindMirror(caughtUp.Mirror)
+			return q.steps.HasTopic(caughtUp.Topics) && (m.From == here.Cluster || m.To == here.Cluster)
+		}
 		return slices.ContainsFunc(operands.Parts(a.Cond), func(part any) bool {
 			same, ok := part.(format.SameLog)
 			return ok && (covers(same.A) || covers(same.B))
 		})
 	}))
 	return wait != nil && wait.Order < to.Order
+}
+
+// waitBefore quotes the wait that makes step s safe, if that is a stop of named topics. For any other step it returns otherwise.
+func waitBefore(s *step, otherwise string) string {
+	if s == nil {
+		return otherwise
+	}
+	stop, ok := s.Do.(*format.Operate)
+	if !ok || stop.Request != format.StopTopics || len(stop.Topics) == 0 {
+		return otherwise
+	}
+	return "`until " + string(format.CaughtUp{Topics: stop.Topics, Mirror: stop.Mirror, All: stop.All}.AppendText(nil)) + "`"
 }
 
 // markerOf returns the COMMIT marker that followed the write w on its cluster, or nil.

@@ -70,9 +70,9 @@ func (q *lossCauses) causeOf(b expect.Breach) cause {
 		if c, kept := q.deletions.keptConfig(q.removal(timeline.Expired, x.Cluster, x.Offset, w.Moment)); kept {
 			return c
 		}
-		return blame(q.lastPromotion(x.Cluster),
-			"it promoted %s before the metadata sync had copied the topic's configs.", q.name(x.Cluster)).
-			advise("Add %s before it.", q.syncInterval().WaitStep())
+		stop := q.lastPromotion(x.Cluster)
+		return blame(stop, "it promoted %s before the metadata sync had copied the topic's configs.", q.name(x.Cluster)).
+			advise("Add %s before it.", waitBefore(stop, q.syncInterval().WaitStep()))
 	case ledger.LossCutByStop:
 		stop, _ := q.promotionAfter(w.Moment, x.Cluster)
 		if cut := q.removal(timeline.Truncated, x.Cluster, x.Offset, w.Moment); cut != nil && cut.ByStop {

@@ -30,7 +30,7 @@ func (u unsyncedOffset) blameMember(d syncDeadline) (c cause, ok bool) {
 	if chance.member == nil || interruptedTooSoon {
 		return cause{}, false
 	}
-	group, here, wait := u.names.Node(u.commit.Group), u.name(u.standby), u.syncInterval().WaitStep()
+	group, here, wait := u.names.Node(u.commit.Group), u.name(u.standby), waitBefore(d.step, u.syncInterval().WaitStep())
 	starter := u.steps.Last(chance.member.Moment, func(s *step) bool {
 		reading := timeline.ReadingOf(s.Do)
 		return reading.Client == group && reading.From.Cluster == here

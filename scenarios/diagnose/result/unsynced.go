@@ -177,7 +177,7 @@ func (u unsyncedOffset) adviseWait(c cause, d syncDeadline) cause {
 	if u.groups.hasMember(u.commit.Group, u.commit.Cluster, d.Moment) {
 		add = "Have the group leave, and add"
 	}
-	return c.advise("%s %s before %s.", add, u.syncInterval().WaitStep(), d.step.Ref())
+	return c.advise("%s %s before %s.", add, waitBefore(d.step, u.syncInterval().WaitStep()), d.step.Ref())
 }
 
 // beforeConsume explains why the offset was not synced before the group, at m, began to read a copy that was not promoted.

@@ -99,7 +99,7 @@ func (p *patternStops) topicsMatching(stop *format.Operate) []topicIntent {
 func (p *patternStops) remedyForPatternStop(matching []topicIntent) string {
 	for _, x := range matching {
 		if x.desired == record.WantPaused {
-			return p.run.Layout().TopicName(x.topic) + " is paused, so resume it and add `until same-log`, both before the stop"
+			return p.run.Layout().TopicName(x.topic) + " is paused, so resume it and add `until caught-up`, both before the stop"
 		}
 	}
 	return "if you mean to fail over, check the pattern, and that the mirror has copied the topic before this step: " +

@@ -91,7 +91,7 @@ func (o *outages) watchedReports() (reports []ledger.LossReport) {
 // checkNamedProduction warns of a production step whose cluster ends in production as a read-only copy. The step sends no request, so
 // it cannot stand in for a failover. It returns the topics that it has warned of.
 func (o *outages) checkNamedProduction() (readOnly []string) {
-	const remedy = "if production is to move there, follow the last write to the source with `until same-log`, a `stop` of the topic, " +
+	const remedy = "if production is to move there, follow the last write to the source with `until caught-up`, a `stop` of the topic, " +
 		"and `until writable`; " + costOfAStop
 	names := o.run.Layout().Names
 	for _, pt := range o.run.Ledger().Parts {

@@ -121,7 +121,7 @@ func remedyForStop(step format.Act, code wire.Code) string {
 	case !processes:
 		return "give it a valid offset or another reset="
 	case code == wire.ReadOnlyTopic:
-		return "if production is to move there, promote its output topics first (`until same-log`, `stop`, then `until writable`); " +
+		return "if production is to move there, promote its output topics first (`until caught-up`, `stop`, then `until writable`); " +
 			"otherwise run it where they are writable, or `leave` before they become read-only"
 	default:
 		return "remove the cause and repeat the `process` step"

@@ -1,9 +1,12 @@
 package outcome
 
 import (
+	"bytes"
+	"fmt"
 	"os"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"mirrorsim/model/protocol"
@@ -15,10 +18,15 @@ func TestARunbookWithWholeTopicsAndNoLossHasAScript(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := format.Parse("planned-switch.scn", text)
+	s, err := format.Parse("planned-switch.scn", bytes.ReplaceAll(text, []byte(" reset=none"), nil)) // a group keeps one reset policy
 	if err != nil {
 		t.Fatal(err)
 	}
+	_, err = NewScript(s)
+	if got := fmt.Sprint(err); !strings.Contains(got, "expect serving writes") || !strings.Contains(got, "expect standby writes") {
+		t.Errorf("want both expectations refused by name, got %v", err)
+	}
+	s.Expect = []format.Expect{{After: len(s.Steps), Do: format.NoLoss{}}}
 	script, err := NewScript(s)
 	if err != nil {
 		t.Fatal(err)

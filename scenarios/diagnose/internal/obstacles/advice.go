@@ -232,8 +232,8 @@ func (s step) statements(topics []*Topic) (quoted []string) {
 			quoted = append(quoted, t.elections...)
 		}
 		return quoted
-	case s == awaitSync:
-		return []string{first.addressed.sync.WaitStep()}
+	case s == awaitCaughtUp:
+		return []string{fmt.Sprintf("`until caught-up %s in %v`", strings.Join(names, " "), first.addressed.ref)}
 	case requestKeywords[s] != "":
 		return []string{fmt.Sprintf("`%s %s in %v`", requestKeywords[s], strings.Join(names, " "), first.addressed.ref)}
 	case len(topics) > mostNamed:
@@ -245,10 +245,7 @@ func (s step) statements(topics []*Topic) (quoted []string) {
 var awaitedStates = map[step]record.State{awaitStopped: record.Stopped, awaitPaused: record.Paused, awaitMirroring: record.Mirroring}
 
 func (s step) wait(t *Topic) string {
-	switch s {
-	case awaitSameLog:
-		return fmt.Sprintf("`until same-log %s/%s %s/%[2]s`", t.addressed.source, t.name, t.cluster)
-	case awaitWritable:
+	if s == awaitWritable {
 		return fmt.Sprintf("`until writable %s/%s`", t.cluster, t.name)
 	}
 	return fmt.Sprintf("`until state %s/%s=%v`", t.cluster, t.name, awaitedStates[s])

@@ -5,12 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
-	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -53,9 +51,8 @@ func (ts *topics) Present(c id.Cluster, topic id.Topic) *Topic {
 // describe returns the situation of one partition or of all, including the copies that depend on it.
 func (ts *topics) describe(r reading, addressed id.Mirror, index int) *Topic {
 	t := ts.describeAlone(r, addressed, index)
-	t.emptySource = ts.isEmpty(timeline.TopicOn{Cluster: ts.run.Ledger().Metadata.SourceCluster(r.Cluster, addressed), Topic: r.Topic})
 	if timeline.Follows(r.Desired) {
-		t.missedBy, t.lacksConfig = ts.timeline.Mirrors.StopWithout(r.TopicOn, r.Intent), ts.lacksConfig(r)
+		t.missedBy = ts.timeline.Mirrors.StopWithout(r.TopicOn, r.Intent)
 	}
 	t.excludedBy, t.rival = ts.pendingExclusion(r, t), ts.rivalOf(r, addressed)
 	chain := ts.chainAbove(r.TopicOn)
@@ -180,7 +177,7 @@ func (ts *topics) partitionOf(r reading, index int) partition {
 func (ts *topics) mirrorOn(c id.Cluster, m id.Mirror) (x mirror) {
 	layout := ts.run.Layout()
 	name, cluster := layout.Names.Mirror(m), layout.Names.Cluster(c)
-	x.ref.Name, x.sync = name, result.SyncInterval(layout.Settings.MetadataRefresh)
+	x.ref.Name = name
 	if slices.ContainsFunc(layout.Scenario.Mirrors, func(m format.Mirror) bool { return m.Name == name && m.To != cluster }) {
 		x.ref.Cluster = cluster
 	}
@@ -211,33 +208,6 @@ func (ts *topics) retriesAfter(attempts int) retries {
 		return retriesUsedUp
 	}
 	return retriesRemain
-}
-
-// isEmpty reports whether every partition of a topic is known to have an empty log.
-func (ts *topics) isEmpty(at timeline.TopicOn) bool {
-	l := ts.run.Ledger()
-	return at.Cluster != ledger.NoCluster && !slices.ContainsFunc(timeline.PartitionsOf(l, at.Topic), func(p id.Partition) bool {
-		log := l.Logs.OfCluster(l.Seek(p), at.Cluster)
-		return log == nil || len(log.Log) > 0
-	})
-}
-
-// lacksConfig reports whether the source of a copy has a config that the mirror is to sync, and that the copy does not have yet.
-func (ts *topics) lacksConfig(r reading) bool {
-	l := ts.run.Ledger()
-	source, ok := l.Metadata.Source(r.Cluster, r.Mirror)
-	i := slices.IndexFunc(l.Topology.Sync, func(s ledger.SyncLists) bool { return s.Cluster == r.Cluster && s.Mirror == r.Mirror })
-	if !ok || i < 0 {
-		return false
-	}
-	topic := l.Topic(l.Seek(r.place(0).Partition))
-	for key := range topic.ConfigLimit(source) {
-		want, got := topic.Config(source, key), topic.Config(r.Cluster, key)
-		if want.Set && (!got.Set || got.Number != want.Number) && !l.Topology.Sync[i].Excluded[key] {
-			return true
-		}
-	}
-	return false
 }
 
 // chainAbove returns the clusters that a topic follows, nearest first. It ends with the topic's own cluster if that is in a loop.

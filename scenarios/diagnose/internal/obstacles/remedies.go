@@ -44,8 +44,7 @@ const (
 	resumeTopics
 	recoverTopics
 	awaitMirroring
-	awaitSync    // of configs and offsets, which a stop or a pause ends
-	awaitSameLog // after awaitMirroring, because log alignment can truncate a copy that was equal
+	awaitCaughtUp
 	awaitWritable
 	stepCount
 )
@@ -54,9 +53,9 @@ func before(steps ...step) remedy  { return remedy{addBefore, steps} }
 func atEnd(steps ...step) remedy   { return remedy{addAtEnd, steps} }
 func instead(steps ...step) remedy { return remedy{replace, steps} }
 
-// catchUp adds steps, followed by the waits after which a copy has all that its source has.
+// catchUp adds steps, followed by the wait after which a copy has all that its source has.
 func catchUp(steps ...step) remedy {
-	return before(append(steps, awaitMirroring, awaitSync, awaitSameLog)...)
+	return before(append(steps, awaitCaughtUp)...)
 }
 
 // remedies has the one safe remedy for a goal in a situation. None adds a stop, which is a failover. None removes an exclusion, or deletes
@@ -84,7 +83,7 @@ var remedies = map[Goal]map[class]remedy{
 		stale:        catchUp(startTopics),
 		stopping:     {edit: leaveOut},
 		starting:     catchUp(),
-		mirroring:    before(awaitSync, awaitSameLog),
+		mirroring:    catchUp(),
 		cutOff:       {edit: fixDeadSource},
 		blocked:      catchUp(electLeaders, recoverTopics),
 		orphaned:     {edit: stopTheOthers},
@@ -186,15 +185,7 @@ func (t *Topic) remedyFor(goal Goal) remedy {
 
 // skips reports whether a step has nothing to do.
 func (t *Topic) skips(s step) bool {
-	switch s {
-	case recoverTopics:
-		return !t.awaitsOperator()
-	case awaitSync:
-		return !t.isIdle() && !t.lacksConfig
-	case awaitSameLog: // it does not accept two empty logs
-		return t.emptySource
-	}
-	return false
+	return s == recoverTopics && !t.awaitsOperator()
 }
 
 func (t *Topic) canTake(s step) bool {
@@ -207,7 +198,7 @@ func (t *Topic) canTake(s step) bool {
 		return t.lead.source.canBeCopied() && t.onward == nil && t.rival == nil && t.exclusion.pattern == ""
 	case electLeaders:
 		return len(t.elections) > 0
-	case resumeTopics, recoverTopics, awaitMirroring, awaitSameLog:
+	case resumeTopics, recoverTopics, awaitMirroring, awaitCaughtUp:
 		if t.lead.obstacle.clause != "" {
 			return t.class() == blocked // only that remedy removes the obstacle first
 		}

@@ -193,7 +193,7 @@ func TestARefusalNamesOnlyTheTopicsInTheWay(t *testing.T) {
 		"stop a in m; wait 1s; stop a b in m":   "if the real clients are on west, leave a out of this step",
 		"delete m":                              `: t, a, b and 3 more are MIRRORING in mirror m on west, since line \d+ [^;]*; a mirror`,
 
-		"stop a in m; wait 1s; produce pe east/a-0 1; stop a b in m": "`start a in m`.*east/a west/a` and `until same-log east/b west/b`",
+		"stop a in m; wait 1s; produce pe east/a-0 1; stop a b in m": "`start a in m` and `until caught-up a b in m`",
 		"stop a in m; wait 1s; produce pw west/b-0 1":                "not covered by line .*`stop a in m`.; [^;]*; if you expect",
 		"config m on west exclude=a; wait 2m; resume a in m":         "STOPPED .* since line \\d+ .`config m .* the pattern `a`",
 	} {

@@ -3,7 +3,6 @@ package obstacles
 import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
-	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 )
 
@@ -22,16 +21,14 @@ type Topic struct {
 
 	elections []string // the statements that get its partitions past their obstacles; nil unless each obstacle has one
 
-	emptySource bool   // no partition has a batch on the source
-	lacksConfig bool   // a sync would change one of its configs
-	neverStops  bool   // the lead is UNKNOWN, and this protocol does not stop such a partition
-	grown       bool   // partitions were added after the desired state was set
-	onward      *Topic // a copy that follows this cluster; nil if there is none
-	rival       *Topic // see topics.rivalOf; nil if there is none
-	hasFailed   bool   // a partition has been FAILED since the desired state was set
-	replaced    bool   // its source has deleted it, and has a new topic of that name
-	cannotStop  bool   // the lead is FAILED, and this protocol refuses to stop such a partition
-	inLoop      bool   // the sources of running mirrors lead back to this cluster
+	neverStops bool   // the lead is UNKNOWN, and this protocol does not stop such a partition
+	grown      bool   // partitions were added after the desired state was set
+	onward     *Topic // a copy that follows this cluster; nil if there is none
+	rival      *Topic // see topics.rivalOf; nil if there is none
+	hasFailed  bool   // a partition has been FAILED since the desired state was set
+	replaced   bool   // its source has deleted it, and has a new topic of that name
+	cannotStop bool   // the lead is FAILED, and this protocol refuses to stop such a partition
+	inLoop     bool   // the sources of running mirrors lead back to this cluster
 
 	excludedBy *format.Step // the config step whose exclusion has yet to stop it, or nil
 
@@ -52,7 +49,6 @@ type Topic struct {
 type mirror struct {
 	ref    format.MirrorRef
 	source string // "" if the mirror does not exist
-	sync   result.SyncInterval
 }
 
 // partition is the situation of one partition.

@@ -54,6 +54,14 @@ func pass(run Run, tests func() []test) error {
 	}
 }
 
+// twice repeats a delivery, because the first record can answer a fetch that was sent before its link was cut.
+func twice(deliver func() error) error {
+	if err := deliver(); err != nil {
+		return err
+	}
+	return deliver()
+}
+
 // mostShown is how many shortfalls an error describes.
 const mostShown = 3
 

@@ -37,9 +37,14 @@ func Serving(run Run, e format.Serving) error {
 	if err := pass(run, s.readiness); err != nil {
 		return err
 	}
+	return twice(s.deliver)
+}
+
+// deliver writes to each partition, and waits until its groups have read that record.
+func (s serving) deliver() error {
 	var deliveries []test
-	for _, tp := range partitionsOf(run, e.On, e.Topics) {
-		offset, err := write(run, tp)
+	for _, tp := range partitionsOf(s.run, s.On, s.Topics) {
+		offset, err := write(s.run, tp)
 		if err != nil {
 			return err
 		}
@@ -47,7 +52,7 @@ func Serving(run Run, e format.Serving) error {
 			deliveries = append(deliveries, s.gets(group, tp, offset))
 		}
 	}
-	return pass(run, func() []test { return deliveries })
+	return pass(s.run, func() []test { return deliveries })
 }
 
 func (s serving) addGroup(name string, partition named) {

@@ -21,6 +21,11 @@ func Standby(run Run, e format.Standby) error {
 	if err := pass(run, readiness); err != nil {
 		return err
 	}
+	return twice(func() error { return deliverToStandby(run, e) })
+}
+
+// deliverToStandby writes to each partition in production, and waits until the standby has committed that record.
+func deliverToStandby(run Run, e format.Standby) error {
 	var arrivals []test
 	for _, tp := range partitionsOf(run, e.On, e.Topics) {
 		_, p := run.Partition(tp)
