@@ -90,3 +90,15 @@ func TestProbesChangeNothingInTheRun(t *testing.T) {
 		t.Errorf("the run is %+v without the expectations, and %+v with them", plain, probed)
 	}
 }
+
+func TestCaughtUpWaitsForALongSyncInterval(t *testing.T) {
+	slow := strings.Replace(outcomeEstate, "cluster east", "setting metadata-refresh=30m\ncluster east", 1)
+	wantText(t, oneRun+" "+runbookFile(t, slow+"until caught-up * in m\n"), 0, "", "holds")
+}
+
+// A step is blamed for a leader change only if no other can have caused it.
+func TestTwoFaultsThatALeaderCanOutlastAreNotBlamed(t *testing.T) {
+	const steps = "fault cut east0>east1\nfault cut east1>east0\nfault cut east2>east0\nproduce shop east/orders-0 3 acks=1\n" +
+		"fault pause east0\nfault cut east0\nuntil leader east/orders-0=east1\nexpect no-loss\n"
+	wantText(t, oneRun+" "+runbookFile(t, outcomeEstate+steps), 1, "Caused by line", "a leader change left east with a leader that lacks")
+}

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"strings"
 	"testing"
 )
 
@@ -17,7 +16,7 @@ const (
 	endTheFault  = "end the fault"
 	deletesOwn   = "if west is the standby and its real topic is empty too, add `delete-topics orders on west` before"
 	omitsPay     = "did not fail over, because line [0-9]+ .`stop .* pay is FAILED [^;]* not covered by line [0-9]+ .`stop [^;]*" + noRemedy
-	startAndSync = "add `start orders in to-west` and `until caught-up orders in to-west`"
+	startAndSync = "add `start orders in to-west` and `until caught-up orders( pay)? in to-west`"
 	switchToWest = "if you mean to fail over to west and the real clients are on east, " + startAndSync
 )
 
@@ -50,7 +49,7 @@ func TestFollowingARemedyEndsWhereTheRunbookMeantTo(t *testing.T) {
 		"the drill is ended": {"idle-drill-told-to-drop-the-switch", []string{"wait 5m\n", "wait 5m\n" + restart},
 			rightResult{command: "scenarios verify --seeds 0 --strict --allow-known", want: "orders west 0 "}},
 		"the topic is deleted": {"precreated-topic-no-remedy", []string{"start orders", "delete-topics orders on west\nstart orders"},
-			endsOn(".*orders west")},
+			endsOn(".*orders of east west")},
 	})
 }
 
@@ -81,7 +80,7 @@ func TestARemedyIsGivenOnlyWhereItIsSafe(t *testing.T) {
 		"production has moved after all": {"idle-drill-told-to-drop-the-switch", []string{"wait 5m\n", "production orders on west\n"},
 			rightResult{exit: 1, want: "remove this step", unwanted: anyStart}},
 		"a longer sync interval": {"advised-start-lacks-sync", []string{"cluster east", "setting metadata-refresh=5m\ncluster east"},
-			rightResult{exit: 1, want: strings.Replace(startAndSync, "2m", "6m", 1)}},
+			rightResult{exit: 1, want: startAndSync}},
 		"the standby's topic has a record": {precreated, []string{"start orders", ownRecord + "start orders"}, keepsOwn},
 		"that record has expired":          {precreated, []string{"start orders", ownRecord + "wait 8d\nstart orders"}, keepsOwn},
 	})

@@ -27,7 +27,7 @@ func TestReportsStateOnlyWhatIsKnown(t *testing.T) {
 		"member-on-the-standby": {exit: 1,
 			want: fourSkipped + blamesMember + ".* Put `leave g on west` and then `until caught-up [^`]+` before line 30 ", unwanted: waitForASync},
 		"coordinator-down-during-the-sync": {exit: 1, want: fourSkipped + noSyncCopied, unwanted: "`wait|[Cc]aused by"},
-		"ten-minute-sync":                  {exit: 1, want: fourSkipped + "Add `wait 11m` before line 23"},
+		"ten-minute-sync":                  {exit: 1, want: fourSkipped + "Add `until caught-up orders in m` before line 23"},
 
 		"copy-without-a-leader":    {exit: 1, want: "timed out", unwanted: anyLossHint},
 		"exclude-with-dead-source": {exit: 1, want: "timed out", unwanted: anyLossHint},
@@ -71,7 +71,7 @@ func TestTheCausesAndRemediesOfAnUnsyncedOffset(t *testing.T) {
 	skips := func(want string) rightResult { return rightResult{exit: 1, want: want, unwanted: waitForASync} }
 	checkEachVariant(t, reportInputs, map[string]runbookVariant{
 		"the member leaves as advised": {member, []string{stop, "leave g on west\nwait 2m\n" + stop}, passes},
-		"the wait is added as advised": {"ten-minute-sync", []string{stop, "wait 11m\n" + stop}, passes},
+		"the wait is added as advised": {"ten-minute-sync", []string{stop, "until caught-up orders in m\n" + stop}, passes},
 		"both coordinators are up":     {down, []string{"fault crash east2\n", ""}, passes},
 
 		"a longer wait with a member": {member, []string{"wait 2m", "wait 20m"}, skips(blamesMember)},

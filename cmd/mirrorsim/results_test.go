@@ -59,7 +59,7 @@ func knownFlaw(finding, fix string) string {
 var rightResults = map[string]rightResult{
 	"acks-one-elsewhere":            {exit: 0},
 	"acks-one-for-days":             {exit: 0},
-	"advice-early-stop-empty":       {exit: 1, want: "so add `until state west/orders=MIRRORING` before it"},
+	"advice-early-stop-empty":       {exit: 1, want: "so add `until caught-up orders in out` before it"},
 	"advice-recover-before-wait":    {exit: 1, want: "scn:19: .* Remedy: the mirror .* add `recover orders in out` before this step"},
 	"advice-recover-forgotten-loss": {exit: 1, want: "Add a `recover`"},
 	"advice-recover-race":           {exit: 1, unwanted: "run passes"},
@@ -144,7 +144,7 @@ var rightResults = map[string]rightResult{
 	"standby-broker-down": {exit: 4, want: `fenced \(west2\): west/orders\. The July 2026 prototype refuses .*INVALID_REPLICATION_FACTOR`},
 
 	"advice-recover-link-still-cut": {exit: 1, want: "scn:19: .*.* east, cannot be reached\\. ", unwanted: "`recover"},
-	"early-stop-advice":             {exit: 1, want: "so add .* and `until same-log west/orders east/orders` .* the run passes\\. "},
+	"early-stop-advice":             {exit: 1, want: "so add `until caught-up orders in to-east` .* the run passes\\. "},
 	"recover-at-wrong-line":         {exit: 1, want: "scn:18: .* add `recover [^`]*` and then `until .* before `stop", unwanted: "this step"},
 	"stop-names-wrong-mirror":       {exit: 1, want: "MIRRORING in mirror back", unwanted: "add `start"},
 

@@ -107,7 +107,7 @@ func (p Preset) config(presets []Preset) Config {
 func first() Preset {
 	return Preset{
 		Name: "first",
-		Doc:  "Ours, and the default: start-stop with fixes for ordinary failover and failback.",
+		Doc:  "Ours: start-stop with fixes for ordinary failover and failback.",
 		Base: "start-stop",
 		Changes: []Change{
 			{"D2", "log", Changed, "With cache, an election or bump during the stop records an epoch that was never mirrored, and the " +

@@ -50,7 +50,7 @@ func (r *performer) do(step int, a format.Act) done {
 		return r.conclude(step, a.Client, a.On, false)
 	case *format.Until:
 		met := func(v view) (string, bool) { return v.guardedMet(a.Cond) }
-		return done{met: met, holds: predicate(a.Cond), cond: a.Cond, limit: a.Limit(), orGoOn: a.OrGoOn}
+		return done{met: met, holds: predicate(a.Cond), cond: a.Cond, limit: r.limitOf(a), orGoOn: a.OrGoOn}
 	case *format.Wait:
 		return done{met: never, limit: a.For, orGoOn: true}
 	case *format.Retention:
@@ -71,6 +71,14 @@ func (r *performer) do(step int, a format.Act) done {
 		return r.asked(step, r.admin[c], results)
 	}
 	panic(fmt.Sprintf("scenarios: the wiring let %T pass", a))
+}
+
+// limitOf returns how long a wait may take. By default, one for a sync has that interval on top, however long it is.
+func (r *performer) limitOf(a *format.Until) id.Duration {
+	if _, needsSync := a.Cond.(format.CaughtUp); needsSync && a.Within == 0 {
+		return a.Limit() + r.Settings.MetadataRefresh
+	}
+	return a.Limit()
 }
 
 var resets = [...]wire.Reset{format.Earliest: wire.ResetEarliest, format.Latest: wire.ResetLatest, format.NoReset: wire.NoReset}

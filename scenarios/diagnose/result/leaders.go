@@ -39,13 +39,17 @@ func (q *leaders) faulted(b expect.Breach, w *entry) cause {
 		return blame(wipe, "after it, no replica of %s that can lead has %s.", q.name(b.Cluster), lacks)
 	}
 	cut := q.followedBy(removal)
-	if cut == nil {
-		return blame(remover, "it left %s with a leader that lacks %s.", q.name(b.Cluster), lacks)
+	subject := "it"
+	if remover == nil {
+		subject = "a leader change"
 	}
-	c := blame(remover, "it left %s with a leader that lacks %s, and the mirror then truncated the copy on %s from offset %d to %d.",
+	if cut == nil {
+		return blame(remover, subject+" left %s with a leader that lacks %s.", q.name(b.Cluster), lacks)
+	}
+	c := blame(remover, subject+" left %s with a leader that lacks %s, and the mirror then truncated the copy on %s from offset %d to %d.",
 		q.name(b.Cluster), lacks, q.name(cut.Cluster), cut.To, cut.From)
 	deadline := remover
-	if down := q.leaderFaults(removal); down != nil && down[0].Order > w.Order {
+	if down, _ := q.leaderFaults(removal); down != nil && down[0].Order > w.Order {
 		deadline = down[0] // a pause is refused once the source has no leader
 	}
 	if deadline == nil || cut.To < removal.To || q.pauseAt(cut.Cluster, moment{Order: deadline.Order}) != nil {
@@ -135,7 +139,14 @@ func (q *leaders) deposer(change *entry) *step {
 	if s := q.log.During(change.Moment); s != nil && election(s) {
 		return s
 	}
-	candidates := q.leaderFaults(change)
+	candidates, hitLeader := q.leaderFaults(change)
+	stopsLeader := func(s *step) bool { // a leader can outlast a cut or a pause
+		kind := s.Do.(*format.Fault).Plan.Fault.Kind
+		return kind != faults.Cut && kind != faults.Pause
+	}
+	if i := slices.IndexFunc(candidates, stopsLeader); hitLeader && i >= 0 {
+		return candidates[i]
+	}
 	reassignment := q.steps.Last(change.Moment, timeline.Is(func(a *format.Reassign) bool {
 		return q.isPartition(a.Partition, change.Cluster) && !slices.Contains(a.To, q.names.Node(change.OldLeader))
 	}))
@@ -158,7 +169,7 @@ func (q *leaders) termBegan(change *entry) moment {
 
 // leaderFaults returns the faults that can have removed the leader which a change has replaced. Each was in force during its term. One
 // that was aimed at another role counts only if none was aimed at that leader.
-func (q *leaders) leaderFaults(change *entry) []*step {
+func (q *leaders) leaderFaults(change *entry) (candidates []*step, hitLeader bool) {
 	var direct, byRole []*step
 	takesDown := func(s *step) bool { return q.faults.TakesDown(s, change.Cluster, change.Moment) }
 	for _, s := range q.faults.Between(q.termBegan(change), change.Moment, takesDown) {
@@ -172,9 +183,9 @@ func (q *leaders) leaderFaults(change *entry) []*step {
 		}
 	}
 	if direct != nil {
-		return direct
+		return direct, true
 	}
-	return byRole
+	return byRole, false
 }
 
 // diskOfLastKnownLeader returns the step that emptied the last known leader whose election is the given removal, or nil.

@@ -74,16 +74,16 @@ func (q *skips) truncatedBelowOffset(x ledger.MissedRecord, start, consume *step
 	if !stayed {
 		returns, m = consume.String(), consume.Moment
 	}
-	syncEnds, deadline := returns, m
+	syncEnds, deadline, wait := returns, m, q.syncInterval().WaitStep()
 	if stop := q.stopInForce(x.Cluster, m); stop != nil {
-		syncEnds, deadline = q.behind(stop).String(), stop.Moment
+		syncEnds, deadline, wait = q.behind(stop).String(), stop.Moment, waitBefore(q.behind(stop), wait)
 	}
 	if stayed || q.groups.hasMember(x.Group, x.Cluster, deadline) {
 		c = c.advise("Put `leave %s on %s` before %s.", group, here, start.Ref())
 	}
 	commit := q.groups.awaitingSync(x.Group, x.Cluster, m)
 	if commit != nil && q.groups.unsynced(commit, x.Cluster, m, "").needsOnlyAChance(deadline) {
-		return c.advise("Add %s before %s, so that a sync replaces the offset.", q.syncInterval().WaitStep(), syncEnds)
+		return c.advise("Add %s before %s, so that a sync replaces the offset.", wait, syncEnds)
 	}
 	reset := format.ResetOffset{Client: group, Partition: q.partitionOn(x.Cluster), To: x.Offset}
 	return c.advise("Before %s, reset the offset of each affected partition to its first skipped record, as in `%s`.",
