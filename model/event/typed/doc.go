@@ -17,4 +17,7 @@
 //
 // These structs are the only description of the kinds. "make generate" derives the rest from them; cmd/dev/eventgen explains their
 // directives and tags.
+//
+// An [event.Event] has a fixed size, so that it is hashed and copied without allocation. The linter allows access to its shared slots
+// only in model/event and scenarios/history.
 package typed
