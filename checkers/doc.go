@@ -37,4 +37,7 @@
 //	syncing      the sync of topics, configs, ACLs and group offsets
 //
 // internal/checks/outside judges only what clients saw, without the ledger.
+//
+// The property assertion also covers the checks of model/internal/reload, which find state that a restart would forget. The properties
+// durability and loss-accounted rest on the history of committed batches in internal/facts/committed.
 package checkers

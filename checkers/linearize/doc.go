@@ -23,4 +23,7 @@
 //   - State reads by a deposed leader, or by one that may not know of a deletion of the mirror or topic, are ignored.
 //   - Empty fetch responses are ignored, because a new leader's high watermark may lag.
 //   - Writes with acks=0 or acks=1, and writes with no response, count only if the log turns out to contain them.
+//
+// Under source-deleted=stop, a leader stops a topic that it finds missing on the source. The check accepts such a stop only if the source
+// had not created the topic by the latest start, or has ever deleted it.
 package linearize

@@ -20,4 +20,15 @@
 // without it, also when minimized. Assertions count, and for the sweep so do panics and hangs; they are shown as such. -keep
 // adds a minimized scenario to each detected bug, which make proof then runs if the directory is under checkers/defects. Bugs
 // marked "violates expectation" violate no property, so a search cannot detect them.
+//
+// # The control
+//
+// An excuse claims that a fault caused a failure. "make test-rest" tests that claim with every stored defect, harmful option and finding.
+// Each must still fail beside three causes that have nothing to do with it: a record that was lost a minute earlier, a broker and its
+// disk that are one microsecond slower, and cut links that carry no message.
+//
+//	go test ./cmd/dev/proof -short=false -run TestStoredBugsFailBesideUnrelatedCauses
+//
+// None of the 361 stored bugs is hidden by any of the three. Some cannot be tried, because adding the cause changes their schedule so
+// that they do not occur: 36 beside the lost record, and 8 beside the slow broker. checkers/defects/hidden.txt lists them.
 package main

@@ -44,4 +44,11 @@
 //
 // A history file that only counts the records of an internal topic gives no keys, so each damaged record may have any key of that
 // topic.
+//
+// A group's offset depends on the batches on either side of it. A processor depends on the transactions in its partitions, and a missing
+// or repeated result also on the whole input: the loss of any input can reset the processor's position. Only damage since their first
+// read or commit counts.
+//
+// If a fault removed a key's newer record, an older one that the new leader had compacted away is damaged too. Damage can also leave a
+// log ending in a compaction gap, which no follower or mirror crosses until a batch follows it. That excuses their lag.
 package depend

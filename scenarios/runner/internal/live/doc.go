@@ -17,4 +17,13 @@
 // that work. If the work does not finish there, the run itself does the same, and ends with the violation.
 //
 // A phase runs to its end within one call, and forks only itself, so the package has no state to clone.
+//
+// # The core
+//
+// The core gains a broker if a partition of a surviving cluster has no electable replica in it. With read-back, it also gains enough
+// replicas for min.insync.replicas. A written scenario gets a warning if that restarts a broker that core= leaves out, or if the phase
+// shuts down a whole destination that was up. Leaving out a source is the way to lose it, and gets no warning.
+//
+// With keep-faults, a run gets a warning if a broker outside the core has no fault, or if a cluster with no broker in the core still has
+// one that is up.
 package live
