@@ -22,6 +22,15 @@
 // Upstream's retry limit of 20 counts attempts, so 19 retries follow the first failure. The setting failure-attempts counts retries, so
 // the model gives up one backoff (300 s) later. "setting failure-attempts=19" matches upstream.
 //
+// One Apache version starts its retries at 100 ms with full jitter. The model starts at 1 s with 20% jitter, like the fork. After a failed
+// LME lookup or reset marker, upstream goes through FAILED and repeats the state's action. The model retries the step in place.
+//
+// Upstream's topics.include defaults to ".*", and in July it was empty. A mirror statement sets it, to the empty list unless it has
+// include=.
+//
+// Apache Kafka's table allows STOPPING from MIRRORING, PAUSED and FAILED. The fork's and July's allow four more states. The model follows
+// Apache Kafka's, so in those four states a stop waits until the state's action ends.
+//
 // The model is stricter than Apache Kafka's transition table in 7 of the "legal" test vectors. Released vectors keep their results.
 // These transitions account for all 7:
 //
