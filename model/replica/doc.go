@@ -4,6 +4,9 @@
 // isr.go and follower.go; divergence.go is the rule that followers and mirror fetchers share, realign.go how a replica that
 // was away finds where it diverges, marker.go the append of a transaction's end, state.go clones and encodes.
 //
+// As in Kafka, a follower is late if it lacks a record and has not caught up for replica-lag. One that has every record stays in the ISR
+// until a write, a leader change or its fencing. The leader checks twice per replica-lag, and removes all late followers together.
+//
 // # Differences from Kafka
 //
 //   - A waiting acks=all request times out in the client, not in the broker.

@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -9,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/report"
 )
 
@@ -33,6 +35,25 @@ func TestProtocolDiagramHasOnlyLegalTransitions(t *testing.T) {
 		if !strings.Contains(legal, edge) {
 			t.Errorf("the state machine has no transition%s", edge)
 		}
+	}
+}
+
+func TestProtocolIntroducesEachRevision(t *testing.T) {
+	text := flatten(section(protocolPage(t), "12. Decisions and revisions"))
+	interpreted := 0
+	for _, revision := range protocol.Revisions() {
+		if !strings.Contains(text, "| `"+revision.Name+"` |") {
+			t.Errorf("section 12 has no row for %s", revision.Name)
+		}
+		for _, choice := range revision.Changes {
+			if revision.Name == "start-stop" && choice.Mark == protocol.Reading {
+				interpreted++
+			}
+		}
+	}
+	want := fmt.Sprintf("%d of `start-stop`'s %d decisions are our interpretation", interpreted, len(protocol.Decisions()))
+	if !strings.Contains(text, want) {
+		t.Errorf("section 12 must say %q", want)
 	}
 }
 

@@ -33,4 +33,9 @@
 // A pause can be accepted because the stored state is still MIRRORING from an earlier run. The new run's alignment then happens while
 // the topic is paused. With config-sync=even-if-paused, that alignment still copies the configs. The controller accepts that write only
 // if the leader's metadata is current.
+//
+// # Group offsets
+//
+// The sync finds the unfenced brokers and the coordinators in one source broker's metadata, so it can ask a coordinator that has just
+// been deposed. It commits an unchanged offset again. The model stores no record for that, but the offset's retention begins again.
 package metasync
