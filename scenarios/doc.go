@@ -1,22 +1,19 @@
-// Package scenarios is the root of the packages that build, run and search scenarios.
+// Package scenarios is the root of the packages that build, run and search scenarios. This page is for authors of Go programs that have
+// no testing.T. A test needs only [mirrorsim/scenarios/mirrortest].
 //
-// To test from Go, start with [mirrorsim/scenarios/mirrortest]. It runs scenarios, sweeps, rapid and fuzzing under go test.
-// A program without a testing.T uses the others:
+// A program needs few functions:
 //
-//	format                          parse, build and print scenarios
-//	catalogue, findings, corpus     the built-in test cases, the protocol's flaws, and past failures
-//	generate, inject                make the scenario of a seed, or add its faults to a written one
-//	runner, history                 run, record and replay a scenario; read and write history files
-//	diagnose                        run a scenario, and get its result table, its causes and its warnings
-//	verdict                         decide whether a scenario passes, as the command does
-//	shrink, explain, report         minimize a failure, name its findings and fixes, and print it
-//	sweep, explore                  run many seeds, or every schedule within a bound
-//	plan, audit, brokers            predict a real failover, compare real log files, run a scenario on real brokers
-//	textfile, wording               read and write files, and word messages, for the packages above and the command
+//	format.Parse       reads the text of a scenario
+//	generate.Generate  makes the random scenario of a seed
+//	runner.Choose      selects a protocol revision and its options
+//	verdict.Plan       runs a runbook under its seeds, and judges it as "mirrorsim run" does
+//	diagnose.Run       makes one run, and returns its violations, result table and warnings
+//	sweep.Sweep        runs many seeds, and groups the failures
+//	explain.Minimize   reduces a failure to a regression test
 //
-// docs/architecture.md says where a change belongs.
+// Use verdict.Plan to decide whether a runbook passes: a single run without a violation can still have harm.
+// Packages plan, audit and brokers do the work of the commands with those names, and each opens with an example.
 //
 // A zero Options.Protocol or a nil design means the scenario's own protocol, and &runner.Design{Revision: "hardened"} selects a
-// revision. A sweep of zero seeds has the verdict "unknown". runner.Run, shrink.Shrink and sweep.Sweep return a panic in a rule or
-// invariant as a *runner.PanicError.
+// revision. A sweep of zero seeds has the verdict "unknown". A panic in a rule or invariant is returned as a *runner.PanicError.
 package scenarios
