@@ -7,6 +7,52 @@
 // table of what each kind of event has, with forms.go and words.go: how a value is written. batch.go has the batches. writer.go and
 // reader.go go line by line; line.go takes one line apart. page.go makes the tables of the page.
 //
+// # The header
+//
+// A question mark denotes an optional field. Names are printable and have no spaces.
+//
+//   - schema, about?, clusters: mirrorsim.history/1, free text, and the names of the clusters.
+//   - nodes: name, cluster and role, which is broker, metadata-log (what the KRaft quorum committed), controller, client or admin. A
+//     client's name is also its group id or transactional id.
+//   - topics?: one per topic id: id (used in events), on (the cluster that created it), name?.
+//   - mirrors?: name, to?; with to also excluded_configs? and acls?, as {"acl":"topic:t alice read","topics":["t"]}.
+//   - design: the facts about the system that determine its guarantees. They are listed below.
+//   - options?: the token of every decision by its name, and leader: built-in or custom. The property kip-step needs them. source-leader
+//     may be absent.
+//
+// # Events
+//
+// Every event has "us" (microseconds on one clock), "kind" and "node", and describes that node's view after the change. An absent epoch,
+// offset, sequence or producer id is -1. A "partition" is the topic's id, a dash and the index, and "code" is a Kafka error name. A call
+// and its results share a unique 32-bit "op"; an admin request has one event per topic. The optional "life" is the metadata offset that
+// created the event's topic or mirror, as its node knows it (-1: deleted); it is inferred if absent. Events of an unknown kind are counted
+// and skipped. "mirrorsim check" calls the PREPARING state by that name, also where the run printed LOG_ALIGNMENT.
+//
+// # The end
+//
+// The last line has kind "end", the number of "events", and optionally "assertion", the text of a failed assertion. If that line is
+// missing, every property that is not violated gets the verdict "unknown". A run omits the line if it is interrupted or reaches the bound
+// on its work.
+//
+// Liveness is checked only at a line of kind "second-phase-over", which does not count as an event. It states that no fault happened for
+// "bound_us", the brokers in "core" were reachable, and all others are down for good. Violations quote its optional "waits", a list of
+// strings.
+//
+// # Large numbers
+//
+// Many JSON readers parse numbers as doubles, which round integers beyond 2^53. An offset, producer id, life or time whose magnitude is
+// above 2^53 is therefore written as a decimal string: "offset":"9223372036854775807". Smaller values are written as numbers.
+//
+//   - The 64-bit fields of an event, and a batch's offsets and producer_id, go up to 2^63-1, and last_offset up to 2^63-2. Times and
+//     durations go up to 2^60. Each is read from a string, or from a number up to 2^53. A larger number may have been rounded, and is
+//     refused.
+//   - life and the 64-bit fields of states, transaction_records and group_records are signed, and the pairs in records are unsigned. Each
+//     is read from a string or a number.
+//   - The header's numbers, origin.event, and fields of 32 bits or fewer must be numbers.
+//
+// Two identifiers are always written as numbers, even above 2^53: the pairs in records (a tombstone's value has bit 63 set), and the
+// offset of a group record with fence, which is a fencing token. To read or rewrite those, use a parser that keeps 64-bit integers.
+//
 // # The design in the header
 //
 // Each field of the header's "design" says what the system under test does. An omitted field is false or 0.
@@ -31,7 +77,7 @@
 //
 // # Batches
 //
-// A question mark denotes an optional field. An offset, producer id or life beyond 2^53 is a decimal string.
+// A batch has these fields:
 //
 //   - base_offset, last_offset, leader_epoch, crc: as kafka-dump-log prints them; the CRC identifies a batch across copies.
 //   - producer_id?, producer_epoch?, base_sequence?: all three or none.
