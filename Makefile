@@ -13,6 +13,7 @@ ARGS      ?=
 NAME      ?=
 ALL       ?=
 
+MIRRORSIM     ?= bin/mirrorsim
 PROFILE       ?= cmd/mirrorsim/sweep.pgo
 DIST          ?= bin/dist
 PLATFORMS     ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
@@ -37,18 +38,19 @@ install: ## install mirrorsim into GOBIN (by default ~/go/bin)
 dist: ## write archives for Linux, macOS and Windows, with checksums, to bin/dist
 	sh cmd/mirrorsim/dist.sh "$(DIST)" $(PLATFORMS)
 
-run: ## run a failback, random scenarios under our reading of the KIP and with our fixes, and a runbook
+run: ## check a runbook with a mistake and without it, and run a failback and random scenarios with faults
 	@echo "Compiling mirrorsim, a simulator of Kafka cluster mirroring (KIP-1279). The first time, this takes a minute or two."
-	@echo "=== 1/4: One failover and failback under our reading of the KIP. It must discard 2 stale writes, as designed."
-	go run ./cmd/mirrorsim run F4 --strict --protocol start-stop
-	@echo "=== 2/4: 60 random scenarios with crashes and network faults. That reading has known flaws, so only a new failure counts."
-	go run ./cmd/mirrorsim sweep --count 60 --faults light --protocol start-stop --allow-known
-	@echo "=== 3/4: 200 such scenarios with our fixes, but with the KIP's LME truncation and producer reset. All must pass."
-	go run ./cmd/mirrorsim sweep --count 200 --faults light --protocol hardened \
+	go build -buildvcs=false -o $(MIRRORSIM) ./cmd/mirrorsim
+	@echo "=== 1/4: A runbook that fails over too early. mirrorsim must report the lost records, and exit with 1."
+	$(MIRRORSIM) run docs/examples/early-stop.scn; test $$? -eq 1
+	@echo "=== 2/4: The same runbook with 'until caught-up' before the stop. It must pass."
+	$(MIRRORSIM) run docs/examples/early-stop-fixed.scn --quiet
+	@echo "=== 3/4: A failover and failback under our reading of the KIP. It must discard 2 stale writes, as designed."
+	$(MIRRORSIM) run F4 --strict --protocol start-stop --quiet
+	@echo "=== 4/4: 200 random scenarios with faults. They have our fixes, but the KIP's LME truncation and producer reset. All must pass."
+	$(MIRRORSIM) sweep --count 200 --faults light --protocol hardened \
 		--set alignment-truncation=lme --set marker=epoch --set producer-ids=keep-and-reset --set absent-replica=fetch-only
-	@echo "=== 4/4: A runbook for a planned switch and back, under aligned, the revision closest to real brokers. It must lose no record."
-	go run ./cmd/mirrorsim run docs/examples/runbooks/planned-switch.scn --quiet
-	@echo "=== All 4 parts passed: no failure but the known flaws in part 2. Everything was simulated; no Kafka broker ran."
+	@echo "=== All 4 parts went as expected. Everything was simulated; no Kafka broker ran."
 
 sweep: ## run random scenarios under first, or another revision: COUNT=2000 SEED=0 FAULTS=light ARGS=--protocol=aligned
 	go run ./cmd/mirrorsim sweep --count $(COUNT) --seed-start $(SEED) --faults $(FAULTS) \

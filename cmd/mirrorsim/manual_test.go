@@ -67,28 +67,61 @@ func TestManualNamesRealFlags(t *testing.T) {
 	}
 }
 
-// The README's first two text blocks quote lines from the first and the last command of make run, in their order. A line that ends in
-// " ..." is the start of one.
+// blocksOf returns the text of a page's fenced blocks in one language.
+func blocksOf(t *testing.T, page, language string) (texts []string) {
+	t.Helper()
+	for _, block := range fencedBlock.FindAllStringSubmatch(contentOf(t, page), -1) {
+		if block[1] == language {
+			texts = append(texts, block[3])
+		}
+	}
+	return texts
+}
+
+// The README's two text blocks quote lines from the first two commands of make run, in their order. The first command must fail.
 func TestReadmeQuotesMakeRun(t *testing.T) {
 	t.Chdir("../..")
 	recipe := regexp.MustCompile(`(?m)^run:.*\n(?:\t.*\n)+`).FindString(contentOf(t, "Makefile"))
-	commands := regexp.MustCompile(`\tgo run ./cmd/mirrorsim (.*)`).FindAllStringSubmatch(recipe, -1)
-	quoted := regexp.MustCompile("(?s)\n```text\n(.+?)```").FindAllStringSubmatch(contentOf(t, "README.md"), 2)
-	if len(commands) < 2 || len(quoted) < 2 {
+	commands := regexp.MustCompile(`\t\$\(MIRRORSIM\) ([^;\n]*)`).FindAllStringSubmatch(recipe, 2)
+	quoted := blocksOf(t, "README.md", "text")
+	if len(commands) != 2 || len(quoted) != 2 {
 		t.Fatalf("the recipe of make run is %q, and the README quotes %q", recipe, quoted)
 	}
-	for i, args := range []string{commands[0][1], commands[len(commands)-1][1]} {
+	for i, want := range []int{1, 0} {
+		args := commands[i][1]
 		code, out, diag := command(strings.Fields(args)...)
-		if code != 0 {
-			t.Fatalf("%s: exit %d\n%s%s", args, code, out, diag)
+		if code != want {
+			t.Fatalf("%s: exit %d, want %d\n%s%s", args, code, want, out, diag)
 		}
 		rest := "\n" + out
-		for line := range strings.Lines(quoted[i][1]) {
-			start := strings.Index(rest, "\n"+strings.TrimSuffix(line, "...\n"))
+		for line := range strings.Lines(quoted[i]) {
+			start := strings.Index(rest, "\n"+line)
 			if start < 0 {
 				t.Fatalf("%s: the output lacks %q, or has it in another order:\n%s", args, line, out)
 			}
 			rest = rest[start+1:]
+		}
+	}
+}
+
+// The files that the README and the guide link to are what their scn blocks add up to.
+func TestPagesShowTheirRunbooks(t *testing.T) {
+	t.Chdir("../..")
+	readme, guide := blocksOf(t, "README.md", "scn"), blocksOf(t, "docs/runbooks.md", "scn")
+	if len(readme) != 1 || len(guide) != 9 {
+		t.Fatalf("the README has %d scn blocks and the guide %d, want 1 and 9", len(readme), len(guide))
+	}
+	declarations, normal, planned, clients, failback := guide[0], guide[1], guide[2], guide[3], guide[4]
+	fixes, outage, heal, allowances := guide[5], guide[6], guide[7], guide[8]
+	correction := strings.NewReplacer("scenario early-stop", "scenario early-stop-fixed", "\nstop ", "\nuntil caught-up * in to-west\nstop ")
+	for file, parts := range map[string][]string{
+		"early-stop.scn":       readme,
+		"early-stop-fixed.scn": {correction.Replace(readme[0])},
+		"guide/switch.scn":     {declarations, normal, planned, clients, failback},
+		"guide/outage.scn":     {strings.Replace(declarations, "\n", "\n"+fixes, 1), normal, outage, clients, heal, failback, allowances},
+	} {
+		if want := strings.Join(parts, "\n"); !strings.HasSuffix(contentOf(t, "docs/examples/"+file), want) {
+			t.Errorf("after its description, docs/examples/%s must have:\n%s", file, want)
 		}
 	}
 }

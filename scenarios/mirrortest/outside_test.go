@@ -53,7 +53,7 @@ func TestOutsideModule(t *testing.T) {
 	})
 }
 
-// testReadme runs the README's Go listing as the only file of a module.
+// testReadme runs the README's Go listing as the only Go file of a module.
 func testReadme(t *testing.T, root string) {
 	readme, err := os.ReadFile(filepath.Join(root, "README.md"))
 	must(t, err)
@@ -63,8 +63,12 @@ func testReadme(t *testing.T, root string) {
 	}
 	dir := t.TempDir()
 	must(t, os.WriteFile(filepath.Join(dir, "readme_test.go"), listings[0][1], 0o600))
+	runbook, err := os.ReadFile(filepath.Join(root, "docs/examples/early-stop-fixed.scn"))
+	must(t, err)
+	must(t, os.Mkdir(filepath.Join(dir, "testdata"), 0o700))
+	must(t, os.WriteFile(filepath.Join(dir, "testdata/early-stop-fixed.scn"), runbook, 0o600))
 	out := testInNewModule(t, dir, root)
-	for _, want := range []string{"--- PASS: TestFailback/seed=19", "--- PASS: TestRandomScenarios", "[rapid] OK, passed 100 tests"} {
+	for _, want := range []string{"--- PASS: TestFailover/seed=19", "--- PASS: TestRandomScenarios", "[rapid] OK, passed 100 tests"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("the output lacks %q:\n%s", want, out)
 		}

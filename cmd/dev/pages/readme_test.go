@@ -28,7 +28,6 @@ var figures = []figure{
 	{`in (\d+) more with options`, "docs/fidelity.md", `and (\d+) more with the July`},
 	{`in \d+ of (\d+) random failover scenarios`, "docs/fidelity.md", `brokers --seeds (\d+)`},
 	{`detected (\d+) of (\d+) planted bugs`, "docs/performance.md", `detected (\d+) of (\d+) bugs`},
-	{`([\d.]+) CPU-minutes on ([^,]+),`, "docs/architecture.md", `took ([\d.]+) CPU-minutes on ([^,]+),`},
 	{`fails (\S+) of (\S+) random scenarios`, "docs/properties.md", `(\S+) of (\S+) fresh swarm seeds`},
 	{`a (\w+ \d+) build of the KIP-1279 prototype`, "docs/fidelity.md", `an older version from (\w+ \d+)`},
 	{`(\d+) of (\d+) failovers promoted an empty log`, "docs/fidelity.md", `(\d+) of (\d+) failovers promoted an empty log`},
@@ -185,15 +184,18 @@ func TestCodeMapNamesRealFunctions(t *testing.T) {
 	}
 }
 
-func TestReadmeNamesEveryRevisionAndTheDefault(t *testing.T) {
+// The README introduces the revisions that most users need, and sends the others to the glossary.
+func TestReadmeNamesTheDefaultAndGlossaryEveryRevision(t *testing.T) {
 	text := flatten(section(readFile("README.md"), "The protocol and its code"))
-	want := []string{"`" + runner.DefaultRevision + "` is the default"}
-	for _, revision := range protocol.Revisions() {
-		want = append(want, "`"+revision.Name+"`")
-	}
-	for _, phrase := range want {
+	for _, phrase := range []string{"`" + runner.DefaultRevision + "` is the default", "`hardened`"} {
 		if !strings.Contains(text, phrase) {
 			t.Errorf("the README does not say %q", phrase)
+		}
+	}
+	listed := section(readFile("docs/glossary.md"), "Revisions")
+	for _, revision := range protocol.Revisions() {
+		if !strings.Contains(listed, "`"+revision.Name+"`") {
+			t.Errorf("the glossary does not list the revision %s", revision.Name)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"testing"
 
@@ -13,7 +14,7 @@ import (
 const makeRunLines = 75
 
 // passingSweep matches the command of make run that accepts no failure, with its continuation lines.
-var passingSweep = regexp.MustCompile(`(?m)^go run \S+ sweep .*--protocol hardened(?:.*\\\n)*.*`)
+var passingSweep = regexp.MustCompile(`(?m)^\S+ sweep .*--protocol hardened(?:.*\\\n)*.*`)
 
 // make run is the first command in the README. It must pass within makeRunLines, and fail when any of the KIP's main rules is disabled.
 // Its passing sweep must notice a wrong LME truncation by itself.
@@ -37,7 +38,7 @@ func TestMakeRunFailsWithoutEachCoreRule(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const makeRun = "make --no-print-directory run"
+	makeRun := "make --no-print-directory run MIRRORSIM=" + filepath.Join(t.TempDir(), "mirrorsim") // keeps the defects out of bin/
 	shell := func(line, defect string) ([]byte, error) {
 		c := exec.CommandContext(t.Context(), "sh", "-c", line)
 		c.Dir = root
@@ -51,10 +52,10 @@ func TestMakeRunFailsWithoutEachCoreRule(t *testing.T) {
 	if lines := bytes.Count(passed, []byte("\n")); lines > makeRunLines {
 		t.Errorf("make run prints %d lines, want at most %d:\n%s", lines, makeRunLines, passed)
 	}
-	violated := regexp.MustCompile(`(?m)^(NEW: |\S+:\d+: )?VIOLATED (?s:.*)^exit status 1$`)
+	violated := regexp.MustCompile(`(?m)^(NEW: |\S+:\d+: )?VIOLATED (?s:.*)\bError 1$`) // make ends with the exit status
 	t.Run("passing sweep", func(t *testing.T) {
 		sweep := string(passingSweep.Find(passed))
-		if out, err := shell(sweep+" --no-shrink", "no-lme-truncation"); err == nil || !violated.Match(out) {
+		if out, err := shell(sweep+` --no-shrink || echo "Error $?"`, "no-lme-truncation"); err != nil || !violated.Match(out) {
 			t.Errorf("%q: want a violation, got %v:\n%s", sweep, err, out)
 		}
 	})
