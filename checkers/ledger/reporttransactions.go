@@ -115,6 +115,11 @@ func (rs *Records) foldTransactionStored(c id.Cluster, stored typed.TransactionS
 	}
 }
 
+// IsEnding reports whether the transaction is decided, and its coordinator has yet to confirm the markers.
+func (x *Coordinated) IsEnding() bool {
+	return x.state == record.PrepareCommit || x.state == record.PrepareAbort
+}
+
 // NewestTransaction returns the last record of a transactional id in a log of __transaction_state.
 func (s *Shadow) NewestTransaction(client id.Node) (record.Transaction, bool) {
 	for _, entry := range slices.Backward(s.Log) {

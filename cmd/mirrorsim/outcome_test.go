@@ -64,7 +64,9 @@ func TestTheStatementsOfAnOutcome(t *testing.T) {
 			"retention.ms of pay is 7200000 on east, and not set on west"},
 		"an offset is behind": {"consume ship west/spare; " + waits, 1, "ship has committed offset . in east/orders-., and none in west"},
 		"an excluded group":   {"config m on west exclude-groups=ship; " + waits, 0, "holds"},
-		"a dead source":       {waits + "; fault crash east; " + waits, 1, "`until caught-up . in m within 3m` timed out"},
+		"a marker is behind": {waits + "; produce till east/pay-0 1; wait 1s; fault cut leader east/pay-0; commit till; " +
+			"until caught-up pay in m within 1s", 1, "the transaction of till on east has not finished"},
+		"a dead source": {waits + "; fault crash east; " + waits, 1, "`until caught-up . in m within 3m` timed out"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			file := runbookFile(t, outcomeEstate+strings.ReplaceAll(c.steps, "; ", "\n")+"\n")
@@ -94,6 +96,11 @@ func TestProbesChangeNothingInTheRun(t *testing.T) {
 func TestCaughtUpWaitsForALongSyncInterval(t *testing.T) {
 	slow := strings.Replace(outcomeEstate, "cluster east", "setting metadata-refresh=30m\ncluster east", 1)
 	wantText(t, oneRun+" "+runbookFile(t, slow+"until caught-up * in m\n"), 0, "", "holds")
+}
+
+func TestTheLeaveOfAGroupThatNeverStartedDoesNotPass(t *testing.T) {
+	runbook := strings.Replace(outcomeEstate, "consume ship east/orders\n", "", 1) + "leave ship\n"
+	wantText(t, oneRun+" "+runbookFile(t, runbook), exitUnknown, "", "no step has started ship")
 }
 
 // A step is blamed for a leader change only if no other can have caused it.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"iter"
+	"slices"
 
 	"mirrorsim/model/record"
 )
@@ -31,6 +32,8 @@ type syncView interface {
 	SyncedConfigs(m MirrorRef) iter.Seq[record.ConfigKey]
 	// SyncedGroups yields the groups and processors whose offsets a mirror copies now.
 	SyncedGroups(m MirrorRef) iter.Seq[string]
+	// EndingTransactions returns the clients whose transaction on a cluster is decided, and may still lack markers.
+	EndingTransactions(cluster string) []string
 	// Reading returns the position of a group's running member in tp, which is -1 until it is known.
 	Reading(group string, tp TP) (position int64, running bool)
 }
@@ -128,11 +131,19 @@ func (e partitionCaughtUp) checkRecords(v View) error {
 		return UnmetPart(e.copy, committed, Mismatch{Kind: FoundOtherEnd}.Errorf(
 			"%v has committed up to offset %d, and %v ends at %d", e.copy, copied.HighWatermark, e.source, source.End))
 	}
+	if ending := v.(syncView).EndingTransactions(e.source.Cluster); source.LastStable < source.End && ending != nil {
+		return e.stillEnding(ending[0])
+	}
 	same := SameLog{A: e.source, B: e.copy}
 	if err := equivalentLogs(same).Check(v); err != nil && !errors.Is(err, errEmptyLogs) {
 		return UnmetPart(e.copy, same, err)
 	}
 	return nil
+}
+
+// stillEnding is the error for a transaction whose commit or abort has returned before its markers are written.
+func (e partitionCaughtUp) stillEnding(client string) error {
+	return UnmetPart(e.copy, nil, Mismatch{Name: client}.Errorf("the transaction of %s on %s has not finished", client, e.source.Cluster))
 }
 
 // checkConfigs looks only at the configs that the source sets, because a mirror does not copy the removal of one.
@@ -151,9 +162,13 @@ func (e partitionCaughtUp) checkConfigs(v View) error {
 func (e partitionCaughtUp) checkOffsets(v View) error {
 	view := v.(syncView)
 	log, _ := logOffsets(v, e.copy)
+	ending := view.EndingTransactions(e.source.Cluster)
 	for group := range view.SyncedGroups(e.mirror) {
 		if _, moved := view.Reading(group, e.copy); moved {
 			continue
+		}
+		if slices.Contains(ending, group) { // a processor commits its offsets in its transaction
+			return e.stillEnding(group)
 		}
 		want, _, committed := v.Committed(group, e.source)
 		if position, running := view.Reading(group, e.source); running && position > log.Start && (!committed || want < position) {

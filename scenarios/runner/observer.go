@@ -82,7 +82,7 @@ type (
 		GoesOn bool   // the step is an until that allows this
 	}
 
-	// StepIneffective says that the current step, a liveness phase, has tested less than it asks for.
+	// StepIneffective says that the current step has done or tested less than it asks for.
 	StepIneffective struct{ Problem, Remedy string }
 
 	// Assigned says that the current step has given a consumer or a processor its partitions.

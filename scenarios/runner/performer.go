@@ -3,6 +3,7 @@ package runner
 import (
 	"fmt"
 	"maps"
+	"slices"
 
 	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
@@ -45,6 +46,9 @@ func (r *performer) do(step int, a format.Act) done {
 	case *format.Commit:
 		return r.conclude(step, a.Client, a.On, true)
 	case *format.Leave:
+		if !r.hasConsumed(a.Client) {
+			r.audience.tell(StepIneffective{"does nothing, because no step has started " + a.Client, "put a `consume` or `process` before it"})
+		}
 		return r.conclude(step, a.Client, a.On, false)
 	case *format.Abort:
 		return r.conclude(step, a.Client, a.On, false)
@@ -71,6 +75,12 @@ func (r *performer) do(step int, a format.Act) done {
 		return r.asked(step, r.admin[c], results)
 	}
 	panic(fmt.Sprintf("scenarios: the wiring let %T pass", a))
+}
+
+// hasConsumed reports whether a step has given partitions to a group, or it has an offset from before the run.
+func (r *performer) hasConsumed(group string) bool {
+	return slices.ContainsFunc(r.watch().calls.Assignments(), func(x calls.Assignment) bool { return x.Client == r.Node[group] }) ||
+		slices.ContainsFunc(r.Scenario.Initial.Offsets, func(x format.InitialOffset) bool { return x.Group == group })
 }
 
 // limitOf returns how long a wait may take. By default, one for a sync has that interval on top, however long it is.

@@ -47,6 +47,17 @@ func (v view) SyncedGroups(ref format.MirrorRef) iter.Seq[string] {
 	}
 }
 
+// EndingTransactions returns the clients whose transaction on a cluster is decided, and may still lack markers.
+func (v view) EndingTransactions(cluster string) (clients []string) {
+	c := v.clusterOf(cluster)
+	for _, x := range v.Ledger().Records.Transactions {
+		if x.Cluster == c && x.IsEnding() {
+			clients = append(clients, v.Names.Node(x.Client))
+		}
+	}
+	return clients
+}
+
 // Reading returns the position of a group's running member in tp, which is -1 until it is known.
 func (v view) Reading(group string, tp format.TP) (position int64, running bool) {
 	c, p := v.partition(tp)
