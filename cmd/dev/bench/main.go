@@ -16,7 +16,7 @@ const reference = "hardened"
 // maxSeed is the largest seed that mirrorsim accepts.
 const maxSeed = 1<<53 - 1
 
-var errUsage = errors.New("usage: dev/bench search [flags], dev/bench proposal [flags] PAGE, or dev/bench speed [flags] OLD NEW")
+var errUsage = errors.New("usage: dev/bench search [flags], proposal [flags] PAGE, speed [flags] OLD NEW, or scale [flags] MIRRORSIM")
 
 // seeds is a range of consecutive seeds.
 type seeds struct{ start, count uint64 }
@@ -65,11 +65,33 @@ func run(args []string, out io.Writer) error {
 			return err
 		}
 		return speed(out, [2]string(flags.Args()), []string{"--protocol=" + *revision, fmt.Sprint("--allow-known=", *known)}, s)
+	case "scale":
+		return parseAndScale(flags, args[1:], out)
+	case runFileCommand:
+		if len(args) == 2 {
+			runFile(args[1])
+			return nil
+		}
 	}
 	return errUsage
 }
 
-// parse adds the flags that both subcommands take, parses args and checks the number of operands.
+func parseAndScale(flags *flag.FlagSet, args []string, out io.Writer) error {
+	only := flags.String("only", "", "measure only the rows whose name matches this regular expression")
+	if err := flags.Parse(args); err != nil {
+		return err
+	}
+	if flags.NArg() != 1 {
+		return errUsage
+	}
+	pattern, err := regexp.Compile(*only)
+	if err != nil {
+		return fmt.Errorf("-only: %w", err)
+	}
+	return scale(out, flags.Arg(0), scaleRows(), pattern)
+}
+
+// parse adds the flags that select seeds, parses args and checks the number of operands.
 func parse(flags *flag.FlagSet, args []string, operands int) (seeds, error) {
 	var s seeds
 	flags.Uint64Var(&s.start, "seed-start", rand.Uint64N(1<<40), "first seed; the default is random")

@@ -1,0 +1,149 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"time"
+)
+
+// A short job is repeated until it has used enoughTime, but at most maxRepeats times.
+const (
+	enoughTime = 500 * time.Millisecond
+	maxRepeats = 5
+)
+
+// input writes the files of a job into dir. Its dynamic type is comparable, so that rows can share a measurement.
+type input interface {
+	write(dir string) error
+}
+
+// job is one command on one input.
+type job struct {
+	input input  // nil if the command reads no file
+	setup string // the arguments of an untimed command that runs first, and leaves its output in setup.out
+	args  string
+	exit  int // any other status is an error, because the job would then time something else
+}
+
+// row compares the cost of two jobs. A command whose input has no size has only the second.
+type row struct {
+	name          string
+	first, second job
+}
+
+// cost is the mean CPU time and the largest peak memory, in bytes, of a job's runs.
+type cost struct {
+	cpu    time.Duration
+	memory int64
+}
+
+// meter times the jobs of one mirrorsim binary, each only once.
+type meter struct {
+	binary string
+	known  map[job]cost
+}
+
+// scale prints a Markdown table of the rows whose name matches only.
+func scale(out io.Writer, binary string, rows []row, only *regexp.Regexp) error {
+	binary, err := filepath.Abs(binary)
+	if err != nil {
+		return err
+	}
+	m := meter{binary, map[job]cost{{}: {}}}
+	fmt.Fprintln(out, "| Command and inputs | CPU-seconds | Ratio | Peak MB | Ratio |\n|---|--:|--:|--:|--:|")
+	for _, r := range rows {
+		if !only.MatchString(r.name) {
+			continue
+		}
+		first, errFirst := m.measure(r.first)
+		second, errSecond := m.measure(r.second)
+		if err := errors.Join(errFirst, errSecond); err != nil {
+			return fmt.Errorf("%s: %w", r.name, err)
+		}
+		fmt.Fprintf(out, "| %s | %s | %s |\n", r.name, cells("%.2f", first.cpu.Seconds(), second.cpu.Seconds()),
+			cells("%.0f", float64(first.memory>>20), float64(second.memory>>20)))
+	}
+	return nil
+}
+
+// cells returns a cell with two figures and a cell with their ratio. A first figure of 0 is left out.
+func cells(verb string, first, second float64) string {
+	if first == 0 {
+		return fmt.Sprintf(verb+" |", second)
+	}
+	return fmt.Sprintf(verb+" → "+verb+" | %.1f", first, second, second/first)
+}
+
+func (m meter) measure(j job) (cost, error) {
+	if c, ok := m.known[j]; ok {
+		return c, nil
+	}
+	dir, err := os.MkdirTemp("", "bench")
+	if err != nil {
+		return cost{}, err
+	}
+	defer os.RemoveAll(dir)
+	if err := m.prepare(j, dir); err != nil {
+		return cost{}, err
+	}
+	var c cost
+	runs := 0
+	for ; runs < maxRepeats && c.cpu < enoughTime; runs++ {
+		p, err := m.execute(j.args, j.exit, filepath.Join(dir, "job.out"))
+		if err != nil {
+			return cost{}, err
+		}
+		c = cost{c.cpu + p.UserTime() + p.SystemTime(), max(c.memory, peakMemory(p))}
+	}
+	c.cpu /= time.Duration(runs)
+	m.known[j] = c
+	return c, nil
+}
+
+func (m meter) prepare(j job, dir string) error {
+	if j.input != nil {
+		if err := j.input.write(dir); err != nil {
+			return err
+		}
+	}
+	if j.setup == "" {
+		return nil
+	}
+	_, err := m.execute(j.setup, j.exit, filepath.Join(dir, "setup.out"))
+	return err
+}
+
+// execute runs a command on one core, in the directory of its output file. On Linux, a child's peak memory is at least that of its
+// parent, so this process holds no output.
+func (m meter) execute(args string, exit int, output string) (*os.ProcessState, error) {
+	binary, fields := m.binary, strings.Fields(args)
+	if fields[0] == runFileCommand {
+		self, err := os.Executable()
+		if err != nil {
+			return nil, err
+		}
+		binary = self
+	}
+	stdout, err := os.Create(output)
+	if err != nil {
+		return nil, err
+	}
+	defer stdout.Close()
+	var stderr strings.Builder
+	cmd := exec.Command(binary, fields...)
+	cmd.Dir, cmd.Stdout, cmd.Stderr = filepath.Dir(output), stdout, &stderr
+	cmd.Env = append(cmd.Environ(), "GOMAXPROCS=1", "GOGC=", "TMPDIR="+cmd.Dir)
+	if err := cmd.Run(); cmd.ProcessState == nil {
+		return nil, err
+	}
+	if cmd.ProcessState.ExitCode() != exit {
+		return nil, fmt.Errorf("%s: %v, want %d\n%s", args, cmd.ProcessState, exit, &stderr)
+	}
+	return cmd.ProcessState, nil
+}
