@@ -204,14 +204,17 @@ func (gs *Groups) GroupResumed(group id.Node, c id.Cluster, p id.Partition) bool
 	return skipped > 0 || g.standalone || g.delivery.Resumed(c)
 }
 
-// seekGroup is like ReadsOfGroup, but does not add an entry to the ledger.
+// noReads stands for every group that has not read a partition. Nothing writes to it.
+var noReads GroupReads
+
+// seekGroup is like ReadsOfGroup, but does not add an entry to the ledger. The result is read-only.
 func (gs *Groups) seekGroup(group id.Node, p id.Partition) *GroupReads {
 	for g := range gs.groupsOf(gs.ledger.Seek(p)) {
 		if g.group == group {
 			return g
 		}
 	}
-	return &GroupReads{}
+	return &noReads
 }
 
 // groupReports returns the reports of a partition, in the order of the groups' first reads.

@@ -102,9 +102,13 @@ func Boot(spec *Spec) node.Boot {
 
 // env is what a step lends to the parts.
 func (b *Broker) env(out *node.Effects) *replica.Env {
-	b.lent = replica.Env{Self: b.self, Cluster: b.spec.Cluster, Number: b.spec.Number, Config: b.spec.Config, Settings: b.spec.Settings,
-		Image: &b.image, Controller: b.controller, DiskFull: b.disk.Full, Out: out, Retired: b.retired}
+	b.lent = b.newEnv(out)
 	return &b.lent
+}
+
+func (b *Broker) newEnv(out *node.Effects) replica.Env {
+	return replica.Env{Self: b.self, Cluster: b.spec.Cluster, Number: b.spec.Number, Config: b.spec.Config, Settings: b.spec.Settings,
+		Image: &b.image, Controller: b.controller, DiskFull: b.disk.Full, Out: out, Retired: b.retired}
 }
 
 // Step handles one input.
@@ -376,8 +380,8 @@ func (b *Broker) Waits(yield func(string) bool) {
 
 // WaitsOf returns the part of [Broker.Waits] that concerns replica r, without the partition's name.
 func (b *Broker) WaitsOf(r *replica.Replica) []string {
-	own := *b // forks share b, and env writes to it
-	if what := b.mirror.WaitOf(r.ID(), own.env(nil)); what != "" {
+	env := b.newEnv(nil) // forks share b, so b.lent must stay as it is
+	if what := b.mirror.WaitOf(r.ID(), &env); what != "" {
 		return append([]string{what}, r.Waits()...)
 	}
 	return r.Waits()

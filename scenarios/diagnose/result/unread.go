@@ -32,7 +32,7 @@ func (q *inquiry) subscribers() (groups []id.Node) {
 		return nil
 	}
 	for _, s := range q.steps.Effective() {
-		if r := timeline.ReadingOf(s.Do); q.scenario.IsGroup(r.Client) && q.scenario.Covers(r.From, q.topic, int(q.report.Partition.Index)) {
+		if r := timeline.ReadingOf(s.Do); q.scenario.Covers(r.From, q.topic, int(q.report.Partition.Index)) && q.scenario.IsGroup(r.Client) {
 			groups = append(groups, q.timeline.Run.Layout().Node[r.Client])
 		}
 	}

@@ -15,7 +15,13 @@ func Map[T, U any](items []T, f func(T) U) (results []U) {
 
 // Filter returns the items that match, in a new slice.
 func Filter[T any](items []T, match func(T) bool) []T {
-	return slices.DeleteFunc(slices.Clone(items), func(x T) bool { return !match(x) })
+	kept := items[:0:0] // nil only if items is
+	for _, x := range items {
+		if match(x) {
+			kept = append(kept, x)
+		}
+	}
+	return kept
 }
 
 // Find returns the first item that matches, or nil.

@@ -29,7 +29,7 @@ type Log struct {
 func logsOf(l *checkers.Ledger, about subject) []Log {
 	var logs []Log
 	for _, p := range l.Partitions() {
-		if partitionSubject(l.Topology.Names, p) == about {
+		if int(p.Index) == about.partition && l.Topology.Names.Topic(p.Topic) == about.topic {
 			for c := range l.Topology.Names.Clusters {
 				logs = append(logs, clusterLogs(l, id.Cluster(c), p)...)
 			}
