@@ -1,8 +1,6 @@
 package webpage
 
 import (
-	"reflect"
-
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/report/internal/inspect"
@@ -17,15 +15,15 @@ type states struct {
 	Replicas []snapshots[*inspect.Replica]  `json:"replicas"` // by broker; nil while it has none
 
 	// What may have changed since it was last read.
-	staleSides    bool
+	staleSides    uint64 // a bit for each cluster
 	staleReplicas id.Set
 }
 
 // snapshots is [changes] for a value that has slices or pointers.
-type snapshots[T any] []change[T]
+type snapshots[T interface{ Equal(other T) bool }] []change[T]
 
 func (s *snapshots[T]) set(index uint64, value T) {
-	if n := len(*s); n == 0 || !reflect.DeepEqual(&(*s)[n-1].Value, &value) {
+	if n := len(*s); n == 0 || !value.Equal((*s)[n-1].Value) {
 		*s = append(*s, change[T]{index, value})
 	}
 }
@@ -72,7 +70,11 @@ func (t *trace) markPartition(e *event.Event) {
 	case event.Appended, event.HighWatermark, event.EpochAdded, event.MirrorFetched, event.ConsumerRead,
 		event.ProduceCalled, event.ProduceSent, event.ProduceReturned: // the most frequent kinds, which no side shows
 	default:
-		t.markSides(p)
+		if layout := t.run.Layout(); int(e.Node) < layout.Brokers {
+			t.markSide(p, layout.Cluster[e.Node]) // a broker changes nothing on another cluster
+		} else {
+			t.markSides(p)
+		}
 	}
 }
 
@@ -84,8 +86,14 @@ func (t *trace) markWhole(p *partition) {
 }
 
 func (t *trace) markSides(p *partition) {
+	for c := range p.States.Sides {
+		t.markSide(p, id.Cluster(c))
+	}
+}
+
+func (t *trace) markSide(p *partition, c id.Cluster) {
 	t.enlist(p)
-	p.States.staleSides = true
+	p.States.staleSides |= 1 << c
 }
 
 // markReplica ignores a node that is no broker.
@@ -98,7 +106,7 @@ func (t *trace) markReplica(p *partition, n id.Node) {
 
 // enlist keeps the invariant that t.stale has each partition with something stale once.
 func (t *trace) enlist(p *partition) {
-	if !p.States.staleSides && p.States.staleReplicas == 0 {
+	if p.States.staleSides == 0 && p.States.staleReplicas == 0 {
 		t.stale = append(t.stale, p)
 	}
 }
@@ -113,11 +121,11 @@ func (t *trace) readStates(id.Duration, bool) {
 			}
 		}
 		for c := range s.Sides {
-			if s.staleSides {
+			if s.staleSides&(1<<c) != 0 {
 				s.Sides[c].set(t.settled, t.probe.Side(id.Cluster(c), p.id))
 			}
 		}
-		s.staleSides, s.staleReplicas = false, 0
+		s.staleSides, s.staleReplicas = 0, 0
 	}
 	t.stale = t.stale[:0]
 	t.settled = uint64(len(t.times))

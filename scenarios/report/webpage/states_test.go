@@ -41,10 +41,23 @@ func TestStoredStatesEqualAFreshReading(t *testing.T) {
 	}
 }
 
-func wantLast[T any](t *testing.T, seed uint64, stored snapshots[T], want T) {
+// These types lack the Equal methods, which cmp would call in place of comparing the fields.
+type (
+	sideFields    inspect.Partition
+	replicaFields inspect.Replica
+)
+
+func fields(state any) any {
+	if r, ok := state.(*inspect.Replica); ok {
+		return (*replicaFields)(r)
+	}
+	return sideFields(state.(inspect.Partition))
+}
+
+func wantLast[T interface{ Equal(other T) bool }](t *testing.T, seed uint64, stored snapshots[T], want T) {
 	t.Helper()
 	if got := stored[len(stored)-1].Value; !reflect.DeepEqual(got, want) {
-		if diff := cmp.Diff(want, got, cmpopts.IgnoreFields(inspect.Replica{}, "Waits")); diff != "" {
+		if diff := cmp.Diff(fields(want), fields(got), cmpopts.IgnoreFields(replicaFields{}, "Waits")); diff != "" {
 			t.Errorf("seed %d (-fresh +stored):\n%s", seed, diff)
 		}
 	}
