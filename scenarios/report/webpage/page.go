@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"embed"
-	"encoding/json"
 	"errors"
 	"html/template"
 	"io"
@@ -146,7 +145,7 @@ func (t *trace) write(w io.Writer, x Subject, ran *diagnose.Diagnosis, findings 
 	page.Losses = string(losses)
 	var packed bytes.Buffer
 	z := gzip.NewWriter(&packed)
-	if err := errors.Join(json.NewEncoder(z).Encode(t), z.Close()); err != nil {
+	if err := errors.Join(t.encode(z), z.Close()); err != nil {
 		return err
 	}
 	page.Trace = packed.Bytes()

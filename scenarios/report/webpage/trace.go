@@ -14,15 +14,15 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// trace is everything that the page's scripts draw.
+// trace is everything that the page's scripts draw. [trace.encode] writes its exported fields.
 type trace struct {
-	Clusters   []cluster    `json:"clusters"`
-	Nodes      []string     `json:"nodes"` // cluster by cluster
-	Partitions []*partition `json:"partitions"`
-	Events     []entry      `json:"events"`
-	Messages   []message    `json:"messages"`
-	Faults     []fault      `json:"faults"`
-	Opening    opening      `json:"opening"`
+	Clusters   []cluster
+	Nodes      []string // cluster by cluster
+	Partitions []*partition
+	Events     []entry
+	Messages   []message
+	Faults     []fault
+	Opening    opening
 
 	run      runner.View
 	probe    inspect.Probe
