@@ -22,7 +22,7 @@ JAVA_LEADER   := java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData 
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
 .DEFAULT_GOAL := help
-.PHONY: help generate fuzz fuzz-hardened build install dist run sweep compare reach explore soak proposal proof score mutants quick test test-long test-rest java-leader conformance lint bench bench-search bench-speed pgo long race
+.PHONY: help generate fuzz fuzz-hardened build install dist run sweep compare reach explore soak proposal proof score mutants quick test test-long test-rest java-leader conformance lint bench bench-scale bench-search bench-speed pgo long race
 
 help: ## print this list
 	@awk -F ':.*## ' '/^[a-z-]+:/ { printf "make %-13s %s\n", $$1, $$2 }' Makefile
@@ -135,6 +135,9 @@ lint: ## run gofmt, go vet, the project's own rules, and golangci-lint on code w
 
 bench: ## run the Go benchmarks: BENCH=packages BENCHTIME=200ms
 	go test -short=false -run '^$$' -bench . -benchmem -benchtime=$(BENCHTIME) $(BENCH)
+
+bench-scale: build ## time every command on a small input and on one ten times as large; ARGS="-only explain" selects rows
+	go run ./cmd/dev/bench scale $(ARGS) bin/mirrorsim
 
 bench-search: ## measure the runs and CPU time to detect each harmful option, up to COUNT=2000 fresh seeds each
 	GOMAXPROCS=1 go run ./cmd/dev/bench search -runs $(COUNT) $(ARGS)

@@ -1,13 +1,18 @@
-// Command bench measures how quickly generated runs find bugs.
+// Command bench measures how quickly generated runs find bugs, and what each command costs.
 //
 //	dev/bench search [-runs N] [-seed-start SEED] [-only REGEXP] [-all] [-dir DIR]
 //	dev/bench speed [-protocol REVISION] [-allow-known] [-runs N] [-seed-start SEED] OLD NEW
 //	dev/bench proposal [-runs N] [-seed-start SEED] PAGE
+//	dev/bench scale [-only REGEXP] MIRRORSIM
 //
 // search plants each protocol option that a scenario file shows to be harmful, and prints the swarm runs and CPU time to
 // the first violation. speed compares the swarm runs per CPU-second and the peak memory of two mirrorsim binaries. The speed
 // is recorded in docs/performance.md. proposal rewrites the seed figures of docs/proposal.md; a test with -update rewrites
 // its lists of findings.
+//
+// scale times the commands of a mirrorsim binary on small inputs and on large ones, and prints the table of docs/performance.md, which
+// has the method. Start it in the repository's root. Its rows are in scalerows.go. To time mirrortest.RunFile, it starts itself as
+// "dev/bench runfile FILE", so those rows measure the source tree and not the binary.
 //
 // An option is harmful if a scenario file that names it violates a property with it, but not with hardened's choice. search
 // plants it in hardened. If other safeguards mask it in that scenario, they are switched off and listed. A violation counts

@@ -99,6 +99,9 @@ func TestBadArguments(t *testing.T) {
 		"search -runs 0":                      "at least 1",
 		"search -seed-start 9007199254740991": "2^53",
 		"search -only (":                      "-only",
+		"scale":                               "usage",
+		"scale -only ( mirrorsim":             "-only",
+		"scale -only vectors ./missing":       "missing",
 		"search -dir .":                       "no scenario",
 	} {
 		if err := run(strings.Fields(args), io.Discard); err == nil || !strings.Contains(err.Error(), want) {

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -61,11 +60,13 @@ func scale(out io.Writer, binary string, rows []row, only *regexp.Regexp) error 
 		if !only.MatchString(r.name) {
 			continue
 		}
-		first, errFirst := m.measure(r.first)
-		second, errSecond := m.measure(r.second)
-		if err := errors.Join(errFirst, errSecond); err != nil {
-			return fmt.Errorf("%s: %w", r.name, err)
+		var costs [2]cost
+		for i, j := range []job{r.first, r.second} {
+			if costs[i], err = m.measure(j); err != nil {
+				return fmt.Errorf("%s: %w", r.name, err)
+			}
 		}
+		first, second := costs[0], costs[1]
 		fmt.Fprintf(out, "| %s | %s | %s |\n", r.name, cells("%.2f", first.cpu.Seconds(), second.cpu.Seconds()),
 			cells("%.0f", float64(first.memory>>20), float64(second.memory>>20)))
 	}

@@ -67,7 +67,10 @@ func (p *Probe) endOutages() {
 
 // trackCatches begins and ends the outages of message faults, which have no events of their own until they catch a message.
 func (p *Probe) trackCatches() {
-	waiting := slices.Collect(p.run.World().Catches)
+	var waiting []sim.Catch
+	for c := range p.run.World().Catches { // slices.Collect would allocate after every step
+		waiting = append(waiting, c)
+	}
 	p.end(func(o *Outage) bool {
 		if o.catch == nil {
 			return false
