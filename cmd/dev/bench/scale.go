@@ -30,8 +30,8 @@ type job struct {
 	exit  int // any other status is an error, because the job would then time something else
 }
 
-// row compares the cost of two jobs. A command whose input has no size has only the second.
-type row struct {
+// comparison is a row of the table. A command whose input has no size has only the second.
+type comparison struct {
 	name          string
 	first, second job
 }
@@ -49,7 +49,7 @@ type meter struct {
 }
 
 // scale prints a Markdown table of the rows whose name matches only.
-func scale(out io.Writer, binary string, rows []row, only *regexp.Regexp) error {
+func scale(out io.Writer, binary string, rows []comparison, only *regexp.Regexp) error {
 	binary, err := filepath.Abs(binary)
 	if err != nil {
 		return err

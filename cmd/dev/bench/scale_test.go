@@ -17,7 +17,7 @@ func TestScalePrintsTheSelectedRowsAndChecksTheExitStatus(t *testing.T) {
 		t.Skip(err)
 	}
 	passing, failing := job{args: "-c true"}, job{args: "-c false", exit: 1}
-	rows := []row{{"pair", passing, failing}, {name: "single", second: passing}, {name: "wrong", second: job{args: "-c false"}}}
+	rows := []comparison{{"pair", passing, failing}, {name: "single", second: passing}, {name: "wrong", second: job{args: "-c false"}}}
 	var out strings.Builder
 	if err := scale(&out, shell, rows, regexp.MustCompile("pair|single")); err != nil {
 		t.Fatal(err)

@@ -26,12 +26,12 @@ func mixed(n int, ending string) runbook {
 }
 
 // tenfold compares the jobs of size n and of ten times that size.
-func tenfold(name string, n int, unit string, sized func(n int) job) row {
-	return row{fmt.Sprintf("%s, %d → %d %s", name, n, 10*n, unit), sized(n), sized(10 * n)}
+func tenfold(name string, n int, unit string, sized func(n int) job) comparison {
+	return comparison{fmt.Sprintf("%s, %d → %d %s", name, n, 10*n, unit), sized(n), sized(10 * n)}
 }
 
 // onRunbook compares a command on n partitions and on ten times as many.
-func onRunbook(name string, n int, shape func(int, string) runbook, ending string, j job) row {
+func onRunbook(name string, n int, shape func(int, string) runbook, ending string, j job) comparison {
 	return tenfold(name, n, "partitions", func(n int) job {
 		j.input = shape(n, ending)
 		return j
@@ -39,18 +39,18 @@ func onRunbook(name string, n int, shape func(int, string) runbook, ending strin
 }
 
 // counted compares a command that ends in a count of n with one of ten times as many.
-func counted(name string, n int, unit string, j job) row {
+func counted(name string, n int, unit string, j job) comparison {
 	return tenfold(name, n, unit, func(n int) job { return job{input: j.input, args: fmt.Sprint(j.args, "=", n), exit: j.exit} })
 }
 
-func scaleRows() []row {
+func scaleRows() []comparison {
 	return slices.Concat(sizeRows(), extraRows(), runbookRows(), seedRows(), clusterRows())
 }
 
 // sizeRows grow one dimension of a passing run, and then all of them.
-func sizeRows() []row {
+func sizeRows() []comparison {
 	run := func(in input) job { return job{input: in, args: runArgs} }
-	return []row{
+	return []comparison{
 		tenfold("`run`, one topic", 100, "partitions", func(n int) job { return run(wide(n, passes)) }),
 		tenfold("`run`", 48, "topics of 5 partitions", func(n int) job { return run(mixed(5*n, passes)) }),
 		tenfold("`run`, 30 partitions", 10, "groups", func(n int) job { return run(runbook{6, 5, n, passes}) }),
@@ -62,10 +62,10 @@ func sizeRows() []row {
 }
 
 // extraRows compare a passing run with one that does more.
-func extraRows() []row {
+func extraRows() []comparison {
 	const size = 240
 	plain := job{input: mixed(size, passes), args: runArgs}
-	rows := []row{{"`run` → with `--report`, 240 partitions", plain, job{input: plain.input, args: runArgs + " --report out.html"}}}
+	rows := []comparison{{"`run` → with `--report`, 240 partitions", plain, job{input: plain.input, args: runArgs + " --report out.html"}}}
 	for _, wait := range [][2]string{
 		{"read", "until read g0=1000000"},
 		{"state", "until state paris/*=PAUSED"},
@@ -75,15 +75,15 @@ func extraRows() []row {
 		{"quiet", "fault cut oslo>paris\nproduce late oslo/t0-0 1\nuntil quiet"},
 	} {
 		name := fmt.Sprintf("`run` → with an `until %s` that times out", wait[0])
-		rows = append(rows, row{name, plain, job{input: mixed(size, wait[1]), args: runArgs, exit: 1}})
+		rows = append(rows, comparison{name, plain, job{input: mixed(size, wait[1]), args: runArgs, exit: 1}})
 	}
 	return rows
 }
 
 // runbookRows cover the commands that read a runbook or its history.
-func runbookRows() []row {
+func runbookRows() []comparison {
 	const report, history = runArgs + " --report out.html", runArgs + " --history in.jsonl"
-	return []row{
+	return []comparison{
 		onRunbook("`run`, failing", 25, mixed, losesWrite, job{args: runArgs, exit: 1}),
 		onRunbook("`run --report`, passing", 25, mixed, passes, job{args: report}),
 		onRunbook("`run --report`, failing", 25, mixed, losesWrite, job{args: report, exit: 1}),
@@ -99,7 +99,7 @@ func runbookRows() []row {
 }
 
 // seedRows cover the commands whose size is a count, or is fixed.
-func seedRows() []row {
+func seedRows() []comparison {
 	const sweep = "sweep --faults light --no-shrink --seed-start 7300000"
 	merge := func(revision string, exit int) func(int) job {
 		return func(n int) job {
@@ -107,12 +107,12 @@ func seedRows() []row {
 		}
 	}
 	explored := stored("scenarios/explore/stop-and-failback.scn")
-	return []row{
+	return []comparison{
 		counted("`sweep`, passing", 10, "seeds", job{args: sweep + " --protocol hardened --count"}),
 		counted("`sweep --no-shrink`, failing", 10, "seeds", job{args: sweep + " --protocol aligned --count", exit: 1}),
 		tenfold("`merge`, passing", 5, "seeds", merge("hardened", 0)),
 		tenfold("`merge`, failing", 5, "seeds", merge("aligned", 1)),
-		counted("`compare`, failing", 2, "seeds", job{args: "compare --faults light --seed-start 7300000 --count", exit: 1}),
+		counted("`compare`, failing", 5, "seeds", job{args: "compare --faults light --seed-start 7300000 --count", exit: 1}),
 		counted("`explore`", 2000, "states", job{input: explored, args: "explore in.scn --from 5 --crashes 1 --max-states", exit: 4}),
 		{name: "`scenarios verify`", second: job{args: "scenarios verify"}},
 		{name: "`scenarios list`", second: job{args: "scenarios list"}},
@@ -123,9 +123,9 @@ func seedRows() []row {
 }
 
 // clusterRows cover the commands that read files about real clusters.
-func clusterRows() []row {
+func clusterRows() []comparison {
 	const plan, audit = "plan in.yaml --faults none --count 8", "audit --source paris --mirror oslo"
-	return []row{
+	return []comparison{
 		tenfold("`plan --count 8`, GO", 240, "partitions", func(n int) job { return job{input: planFile{n, true}, args: plan} }),
 		tenfold("`plan --count 8`, NO-GO", 240, "partitions", func(n int) job { return job{input: planFile{n, false}, args: plan, exit: 1} }),
 		tenfold("`plan import` of saved output", 240, "partitions", func(n int) job {
