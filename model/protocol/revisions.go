@@ -74,25 +74,27 @@ func Revisions() []Preset {
 	}
 }
 
+// presets are the revisions, built once because every protocol and wrong line of a scenario looks one up. They are read-only.
+var presets = Revisions()
+
 // Revision is the Config of the revision of that name. The error is an *UnknownError that lists the names.
 func Revision(name string) (Config, error) {
-	presets := Revisions()
 	var names []string
 	for _, p := range presets {
 		if p.Name == name {
-			return p.config(presets), nil
+			return p.config(), nil
 		}
 		names = append(names, p.Name)
 	}
 	return Config{}, &UnknownError{Kind: "revision", Word: name, Want: names}
 }
 
-// config is p's choices over those of its base, which is one of presets.
-func (p Preset) config(presets []Preset) Config {
+// config is p's choices over those of its base.
+func (p Preset) config() Config {
 	c := Config{Naming: p.Names, LogAlignment: p.Name == "aligned"}
 	for _, base := range presets {
 		if p.Base == base.Name {
-			c = base.config(presets)
+			c = base.config()
 		}
 	}
 	for _, change := range p.Changes {

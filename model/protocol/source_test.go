@@ -162,5 +162,5 @@ func TestARevisionWithAWrongWordPanics(t *testing.T) {
 			t.Error("a revision with a wrong word loads")
 		}
 	}()
-	Preset{Name: "wrong", Changes: []Change{{Decision: "D1", Token: "epochs"}}}.config(nil)
+	Preset{Name: "wrong", Changes: []Change{{Decision: "D1", Token: "epochs"}}}.config()
 }

@@ -72,7 +72,7 @@ func extraRows() []comparison {
 		{"writable", "until writable paris/*"},
 		{"committed", "until committed g0 oslo/t0=1000000"},
 		{"same-log", staleLogs + "until same-log oslo/* paris/*"},
-		{"quiet", "fault cut oslo>paris\nproduce late oslo/t0-0 1\nuntil quiet"},
+		{"quiet", "fault crash oslo\nuntil quiet"},
 	} {
 		name := fmt.Sprintf("`run` → with an `until %s` that times out", wait[0])
 		rows = append(rows, comparison{name, plain, job{input: mixed(size, wait[1]), args: runArgs, exit: 1}})
