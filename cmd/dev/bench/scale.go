@@ -11,13 +11,7 @@ import (
 	"time"
 )
 
-// A short job is repeated until it has used enoughTime, but at most maxRepeats times.
-const (
-	enoughTime = 500 * time.Millisecond
-	maxRepeats = 5
-)
-
-// input writes the files of a job into dir. Its dynamic type is comparable, so that rows can share a measurement.
+// input writes the files of a job into dir.
 type input interface {
 	write(dir string) error
 }
@@ -30,23 +24,20 @@ type job struct {
 	exit  int // any other status is an error, because the job would then time something else
 }
 
-// comparison is a row of the table. A command whose input has no size has only the second.
+// comparison is a row of the table. A command whose input has no size has only the second job.
 type comparison struct {
 	name          string
 	first, second job
 }
 
-// cost is the mean CPU time and the largest peak memory, in bytes, of a job's runs.
+// cost is the CPU time of a job, and its peak memory in bytes.
 type cost struct {
 	cpu    time.Duration
 	memory int64
 }
 
-// meter times the jobs of one mirrorsim binary, each only once.
-type meter struct {
-	binary string
-	known  map[job]cost
-}
+// executable is the absolute path of a mirrorsim binary.
+type executable string
 
 // scale prints a Markdown table of the rows whose name matches only.
 func scale(out io.Writer, binary string, rows []comparison, only *regexp.Regexp) error {
@@ -54,19 +45,15 @@ func scale(out io.Writer, binary string, rows []comparison, only *regexp.Regexp)
 	if err != nil {
 		return err
 	}
-	m := meter{binary, map[job]cost{{}: {}}}
 	fmt.Fprintln(out, "| Command and inputs | CPU-seconds | Ratio | Peak MB | Ratio |\n|---|--:|--:|--:|--:|")
 	for _, r := range rows {
 		if !only.MatchString(r.name) {
 			continue
 		}
-		var costs [2]cost
-		for i, j := range []job{r.first, r.second} {
-			if costs[i], err = m.measure(j); err != nil {
-				return fmt.Errorf("%s: %w", r.name, err)
-			}
+		first, second, err := executable(binary).compare(r)
+		if err != nil {
+			return fmt.Errorf("%s: %w", r.name, err)
 		}
-		first, second := costs[0], costs[1]
 		fmt.Fprintf(out, "| %s | %s | %s |\n", r.name, cells("%.2f", first.cpu.Seconds(), second.cpu.Seconds()),
 			cells("%.0f", float64(first.memory>>20), float64(second.memory>>20)))
 	}
@@ -81,33 +68,38 @@ func cells(verb string, first, second float64) string {
 	return fmt.Sprintf(verb+" → "+verb+" | %.1f", first, second, second/first)
 }
 
-func (m meter) measure(j job) (cost, error) {
-	if c, ok := m.known[j]; ok {
-		return c, nil
+// compare runs the first job before and after the second, so that both see about the same machine load.
+func (x executable) compare(r comparison) (first, second cost, err error) {
+	var costs [3]cost
+	for i, j := range []job{r.first, r.second, r.first} {
+		if costs[i], err = x.measure(j); err != nil {
+			return cost{}, cost{}, err
+		}
+	}
+	before, after := costs[0], costs[2]
+	return cost{(before.cpu + after.cpu) / 2, (before.memory + after.memory) / 2}, costs[1], nil
+}
+
+func (x executable) measure(j job) (cost, error) {
+	if j.args == "" {
+		return cost{}, nil
 	}
 	dir, err := os.MkdirTemp("", "bench")
 	if err != nil {
 		return cost{}, err
 	}
 	defer os.RemoveAll(dir)
-	if err := m.prepare(j, dir); err != nil {
+	if err := x.prepare(j, dir); err != nil {
 		return cost{}, err
 	}
-	var c cost
-	runs := 0
-	for ; runs < maxRepeats && c.cpu < enoughTime; runs++ {
-		p, err := m.execute(j.args, j.exit, filepath.Join(dir, "job.out"))
-		if err != nil {
-			return cost{}, err
-		}
-		c = cost{c.cpu + p.UserTime() + p.SystemTime(), max(c.memory, peakMemory(p))}
+	p, err := x.execute(j.args, j.exit, filepath.Join(dir, "job.out"))
+	if err != nil {
+		return cost{}, err
 	}
-	c.cpu /= time.Duration(runs)
-	m.known[j] = c
-	return c, nil
+	return cost{p.UserTime() + p.SystemTime(), peakMemory(p)}, nil
 }
 
-func (m meter) prepare(j job, dir string) error {
+func (x executable) prepare(j job, dir string) error {
 	if j.input != nil {
 		if err := j.input.write(dir); err != nil {
 			return err
@@ -116,14 +108,14 @@ func (m meter) prepare(j job, dir string) error {
 	if j.setup == "" {
 		return nil
 	}
-	_, err := m.execute(j.setup, j.exit, filepath.Join(dir, "setup.out"))
+	_, err := x.execute(j.setup, j.exit, filepath.Join(dir, "setup.out"))
 	return err
 }
 
 // execute runs a command on one core, in the directory of its output file. On Linux, a child's peak memory is at least that of its
 // parent, so this process holds no output.
-func (m meter) execute(args string, exit int, output string) (*os.ProcessState, error) {
-	binary, fields := m.binary, strings.Fields(args)
+func (x executable) execute(args string, exit int, output string) (*os.ProcessState, error) {
+	binary, fields := string(x), strings.Fields(args)
 	if fields[0] == runFileCommand {
 		self, err := os.Executable()
 		if err != nil {

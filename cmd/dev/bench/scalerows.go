@@ -63,9 +63,9 @@ func sizeRows() []comparison {
 
 // extraRows compare a passing run with one that does more.
 func extraRows() []comparison {
-	const size = 240
+	const size = 150
 	plain := job{input: mixed(size, passes), args: runArgs}
-	rows := []comparison{{"`run` → with `--report`, 240 partitions", plain, job{input: plain.input, args: runArgs + " --report out.html"}}}
+	rows := []comparison{{"`run` → with `--report`, 150 partitions", plain, job{input: plain.input, args: runArgs + " --report out.html"}}}
 	for _, wait := range [][2]string{
 		{"read", "until read g0=1000000"},
 		{"state", "until state paris/*=PAUSED"},
@@ -84,16 +84,16 @@ func extraRows() []comparison {
 func runbookRows() []comparison {
 	const report, history = runArgs + " --report out.html", runArgs + " --history in.jsonl"
 	return []comparison{
-		onRunbook("`run`, failing", 25, mixed, losesWrite, job{args: runArgs, exit: 1}),
-		onRunbook("`run --report`, passing", 25, mixed, passes, job{args: report}),
-		onRunbook("`run --report`, failing", 25, mixed, losesWrite, job{args: report, exit: 1}),
-		onRunbook("`RunFile`, passing", 25, mixed, passes, job{args: runFileCommand + " in.scn"}),
-		onRunbook("`RunFile`, failing", 25, mixed, losesWrite, job{args: runFileCommand + " in.scn", exit: 1}),
+		onRunbook("`run`, failing", 15, mixed, losesWrite, job{args: runArgs, exit: 1}),
+		onRunbook("`run --report`, passing", 15, mixed, passes, job{args: report}),
+		onRunbook("`run --report`, failing", 15, mixed, losesWrite, job{args: report, exit: 1}),
+		onRunbook("`RunFile`, passing", 15, mixed, passes, job{args: runFileCommand + " in.scn"}),
+		onRunbook("`RunFile`, failing", 15, mixed, losesWrite, job{args: runFileCommand + " in.scn", exit: 1}),
 		onRunbook("`check`, passing", 10, mixed, passes, job{setup: history, args: "check in.jsonl"}),
 		onRunbook("`check`, failing", 10, mixed, deadSource, job{setup: history, args: "check in.jsonl", exit: 1}),
 		onRunbook("`explain`, dead source", 2, wide, deadSource, job{args: "explain in.scn --seeds 0"}),
 		onRunbook("`shrink`, lost write", 2, wide, losesWrite, job{args: "shrink in.scn --seeds 0"}),
-		onRunbook("`doom --runs 4`, dead source", 2, wide, deadSource, job{args: "doom in.scn --seeds 0 --runs 4"}),
+		onRunbook("`doom --runs 2`, dead source", 2, wide, deadSource, job{args: "doom in.scn --seeds 0 --runs 2"}),
 		onRunbook("`scenarios fmt`", 240, mixed, passes, job{args: "scenarios fmt in.scn"}),
 	}
 }
