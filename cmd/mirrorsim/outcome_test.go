@@ -64,7 +64,9 @@ func TestTheStatementsOfAnOutcome(t *testing.T) {
 			"retention.ms of pay is 7200000 on east, and not set on west"},
 		"an offset is behind": {"consume ship west/spare; " + waits, 1, "ship has committed offset . in east/orders-., and none in west"},
 		"an excluded group":   {"config m on west exclude-groups=ship; " + waits, 0, "holds"},
-		"a dead source":       {waits + "; fault crash east; " + waits, 1, "`until caught-up . in m within 3m` timed out"},
+		"a marker is behind": {waits + "; produce till east/pay-0 1; wait 1s; fault cut leader east/pay-0; commit till; " +
+			"until caught-up pay in m within 1s", 1, "the transaction of till on east has not finished"},
+		"a dead source": {waits + "; fault crash east; " + waits, 1, "`until caught-up . in m within 3m` timed out"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			file := runbookFile(t, outcomeEstate+strings.ReplaceAll(c.steps, "; ", "\n")+"\n")
@@ -89,4 +91,21 @@ func TestProbesChangeNothingInTheRun(t *testing.T) {
 	if plain, probed := runOf(""), runOf("expect serving * on east\nexpect standby * on west\n"); plain != probed {
 		t.Errorf("the run is %+v without the expectations, and %+v with them", plain, probed)
 	}
+}
+
+func TestCaughtUpWaitsForALongSyncInterval(t *testing.T) {
+	slow := strings.Replace(outcomeEstate, "cluster east", "setting metadata-refresh=30m\ncluster east", 1)
+	wantText(t, oneRun+" "+runbookFile(t, slow+"until caught-up * in m\n"), 0, "", "holds")
+}
+
+func TestTheLeaveOfAGroupThatNeverStartedDoesNotPass(t *testing.T) {
+	runbook := strings.Replace(outcomeEstate, "consume ship east/orders\n", "", 1) + "leave ship\n"
+	wantText(t, oneRun+" "+runbookFile(t, runbook), exitUnknown, "", "no step has started ship")
+}
+
+// A step is blamed for a leader change only if no other can have caused it.
+func TestTwoFaultsThatALeaderCanOutlastAreNotBlamed(t *testing.T) {
+	const steps = "fault cut east0>east1\nfault cut east1>east0\nfault cut east2>east0\nproduce shop east/orders-0 3 acks=1\n" +
+		"fault pause east0\nfault cut east0\nuntil leader east/orders-0=east1\nexpect no-loss\n"
+	wantText(t, oneRun+" "+runbookFile(t, outcomeEstate+steps), 1, "Caused by line", "a leader change left east with a leader that lacks")
 }
