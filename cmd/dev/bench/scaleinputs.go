@@ -7,6 +7,7 @@ import (
 	"hash/crc32"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -72,7 +73,7 @@ func (r runbook) write(dir string) error {
 	l.addf("until same-log paris/* oslo/*\nwait 3m\nstop * in out\nuntil writable oslo/*")
 	eachGroup("consume g%d oslo/t%d")
 	produce("late", "oslo", 3)
-	eachGroup(fmt.Sprint("until read g%[1]d=", 9*r.partitions))
+	eachGroup("until read g%[1]d=" + strconv.Itoa(9*r.partitions))
 	l.addf("create back\nstart * in back\nuntil state paris/*=MIRRORING\nuntil same-log oslo/* paris/*\nwait 1m\n%s", r.ending)
 	return save(l.String(), dir, "in.scn")
 }
