@@ -64,8 +64,9 @@ func TestTheStatementsOfAnOutcome(t *testing.T) {
 			"retention.ms of pay is 7200000 on east, and not set on west"},
 		"an offset is behind": {"consume ship west/spare; " + waits, 1, "ship has committed offset . in east/orders-., and none in west"},
 		"an excluded group":   {"config m on west exclude-groups=ship; " + waits, 0, "holds"},
-		"a marker is behind": {leave + waits + "; produce till east/orders-1 1; wait 1s; fault cut east1; commit till; " +
-			"until caught-up orders in m within 1s", 1, "the transaction of till on east has not finished"},
+		"a marker is behind": {leave + waits + "; produce till east/orders-1 1; " +
+			"fault late east0>east1 by=5s api=WriteTxnMarkersRequest; commit till; until caught-up * in m within 1s", 1,
+			"the transaction of till on east has not finished"},
 		"a dead source": {waits + "; fault crash east; " + waits, 1, "`until caught-up . in m within 3m` timed out"},
 	} {
 		t.Run(name, func(t *testing.T) {
