@@ -26,10 +26,12 @@ func (rs *Records) foldProcessors(e *event.Event) {
 			rs.Processor(fetch.To).OutOfRange(rs.ledger.Cluster(e.Node), fetch.Partition)
 		}
 	case event.IntentChanged, event.TopicRemoved, event.OffsetStored, event.ConsumerMoved:
+		aboutTopic := e.Kind == event.IntentChanged || e.Kind == event.TopicRemoved
 		for i := range rs.apps {
 			app := &rs.apps[i]
 			app.EndStays(func(s processing.Stay) bool {
-				return s.Overtaken || !rs.isLocal(app, s.Cluster, s.Partition) || rs.overwrites(e, app, s)
+				concerned := aboutTopic || e.Partition == s.Partition
+				return s.Overtaken || concerned && (!rs.isLocal(app, s.Cluster, s.Partition) || rs.overwrites(e, app, s))
 			})
 		}
 	}
@@ -121,10 +123,15 @@ func (rs *Records) overwrites(e *event.Event, app *processing.App, s processing.
 // topics.
 func (rs *Records) PartsOfProcessor(app *processing.App, c id.Cluster, p id.Partition) (parts []*Part, ok bool) {
 	l := rs.ledger
-	missing := slices.Clone(app.Outputs(p))
+	outputs := app.Outputs(p)
+	missing := slices.Clone(outputs)
+	var topic id.Topic
+	var name string
 	for _, pt := range l.Parts {
-		name := l.Topology.Names.BaseName(pt.ID.Topic)
-		if pt.In[c].Registered && (pt.ID == p || slices.Contains(app.Outputs(p), name)) {
+		if pt.ID.Topic != topic {
+			topic, name = pt.ID.Topic, l.Topology.Names.BaseName(pt.ID.Topic)
+		}
+		if pt.In[c].Registered && (pt.ID == p || slices.Contains(outputs, name)) {
 			parts = append(parts, pt)
 			missing = slices.DeleteFunc(missing, func(output string) bool { return output == name })
 		}
