@@ -40,8 +40,11 @@ func PositionOfStep(t *Table, number, line int) Position {
 }
 
 // PositionOfEvent returns the step during which an event happened. Index 0 stands for the end of the run.
-func PositionOfEvent(t *Table, index uint64) Position {
-	return positionOf(t.timeline, func(s *step) bool { return s.AfterEvent < index })
+func PositionOfEvent(t *Table, index uint64) Position { return PositionDuring(t.timeline, index) }
+
+// PositionDuring is [PositionOfEvent] for a run that has no table yet.
+func PositionDuring(tl *timeline.Timeline, index uint64) Position {
+	return positionOf(tl, func(s *step) bool { return s.AfterEvent < index })
 }
 
 // StepAt returns the step of a position, or nil for the end of the run.

@@ -15,6 +15,7 @@ type diagnosis struct {
 	finding         string // that causes the problem, or ""
 
 	acceptedBy, ruledOutBy format.Expectation // as in Warning; either may be nil
+	notBefore              result.Position    // as in Warning
 }
 
 func plain(symptom, remedy string) diagnosis { return diagnosis{symptom: symptom, remedy: remedy} }
@@ -36,7 +37,7 @@ func (d diagnosis) warning(class Class, kind Kind, line int, text string) Warnin
 	return Warning{
 		Class: class, Kind: kind, Line: line, Text: text,
 		Symptom: d.symptom, Detail: d.detail, Problem: lists.Join(": ", d.symptom, d.detail), Remedy: cmp.Or(d.remedy, "no safe remedy is known"),
-		Finding: d.finding, AcceptedBy: d.acceptedBy, RuledOutBy: d.ruledOutBy,
+		Finding: d.finding, AcceptedBy: d.acceptedBy, RuledOutBy: d.ruledOutBy, NotBefore: d.notBefore,
 	}
 }
 

@@ -120,9 +120,9 @@ func (rp *repeats) warnOfRereading(x repeatsInTopic) {
 		remedy:     result.WhyReadAgain(rp.run.timeline, offsets),
 		acceptedBy: format.GroupReadIs{Client: group, TP: x.topic, N: x.total, AtMost: true},
 		ruledOutBy: format.GroupReadIs{Client: group, TP: x.topic, AtMost: true},
+		notBefore:  result.TruncationBeforeRereading(rp.run.timeline, offsets),
 	}
 	w := d.warning(Harm, ReadAgain, 0, "group "+group)
-	w.NotBefore = result.TruncationBeforeRereading(rp.run.timeline, offsets)
 	for _, a := range rp.run.Calls().Assignments() {
 		if a.Step != nil && a.Client == x.group && (place{Cluster: a.Cluster, Partition: a.Partition}) == x.unaccepted[0].place {
 			w.Line, w.Text = a.Step.Line, a.Step.String()

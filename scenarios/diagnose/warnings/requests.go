@@ -111,6 +111,7 @@ func (rq *requests) checkConsumers() {
 			symptom:    fmt.Sprintf("stopped with %v on %s, and reads no more there", x.Code, rq.run.Layout().Names.Partition(x.Partition)),
 			remedy:     rq.warn.orAccept(remedyForStop(x.Step.Do, x.Code), accept),
 			acceptedBy: format.ErrorIs{Step: x.Number, Code: x.Code},
+			notBefore:  result.PositionDuring(rq.run.timeline, x.Stopped), // a later step may have truncated the log
 		})
 	}
 }

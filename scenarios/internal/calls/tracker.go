@@ -62,6 +62,7 @@ type Assignment struct {
 	Cluster   id.Cluster
 	Partition id.Partition
 	Code      wire.Code // the error with which the consumer has stopped there, or OK
+	Stopped   uint64    // the event of that error
 }
 
 // New returns a tracker for a world with that many nodes.
@@ -109,7 +110,7 @@ func (t *Tracker) Remembered(admin id.Node, nth int) (body wire.Body, results in
 func (t *Tracker) Observe(e *event.Event) {
 	switch e.Kind {
 	case event.ConsumerMoved:
-		t.consumerMoved(e.Node, typed.AsConsumerMoved(e))
+		t.consumerMoved(e.Node, e.Index, typed.AsConsumerMoved(e))
 	case event.AdminCalled:
 		t.clients[e.Node].adminCalled(typed.AsAdminCalled(e).Op)
 	case event.AdminReturned:
@@ -137,14 +138,14 @@ func (t *Tracker) Observe(e *event.Event) {
 }
 
 // consumerMoved credits an error to the step that last assigned the partition.
-func (t *Tracker) consumerMoved(node id.Node, moved typed.ConsumerMoved) {
+func (t *Tracker) consumerMoved(node id.Node, index uint64, moved typed.ConsumerMoved) {
 	if moved.Code == wire.OK {
 		return
 	}
 	for i, x := range slices.Backward(t.assignments) {
 		if x.Client == node && x.Cluster == moved.Cluster && x.Partition == moved.Partition {
 			t.assignments = slices.Clone(t.assignments)
-			t.assignments[i].Code = moved.Code
+			t.assignments[i].Code, t.assignments[i].Stopped = moved.Code, index
 			return
 		}
 	}
