@@ -96,12 +96,13 @@ var acceptanceResults = map[string]rightResult{
 	"production-line-decides-direction": {command: withAllAdvice, exit: 1,
 		want: truncates(30, "east", 40, "west") + ".* " + eastToWest},
 
-	"later-election-blamed":      {exit: 1, want: "1 record of A/t Caused by line 14 .`elect A/t-0`"},
-	"retention-override-removed": {exit: 1, want: "2 records of west/orders Caused by line 18 .* no sync copies", unwanted: "`wait 2m`|caught-up"},
-	"same-log-already-there":     {exit: 1, want: "Caused by line 17 .`fault disk-error.*`until caught-up ", unwanted: "add `until same-log`"},
-	"slow-overlapping-faults":    {exit: 0},
-	"standby-below-min-isr":      {exit: 0, want: "running on west but below its minimum ISR, 10 behind"},
-	"standby-broker-fenced":      {exit: 4, want: `fenced \(west2\): west/orders\. .*INVALID_REPLICATION_FACTOR`},
+	"later-election-blamed": {exit: 1, want: "1 record of A/t Caused by line 14 .`elect A/t-0`"},
+	"retention-override-removed": {exit: 1, want: "2 records of west/orders Caused by line 18 .* no sync copies",
+		unwanted: "`wait 2m`|caught-up"},
+	"same-log-already-there":  {exit: 1, want: "Caused by line 17 .`fault disk-error.*`until caught-up ", unwanted: "add `until same-log`"},
+	"slow-overlapping-faults": {exit: 0},
+	"standby-below-min-isr":   {exit: 0, want: "running on west but below its minimum ISR, 10 behind"},
+	"standby-broker-fenced":   {exit: 4, want: `fenced \(west2\): west/orders\. .*INVALID_REPLICATION_FACTOR`},
 }
 
 // acceptanceRunbook returns a runbook of acceptanceInputs with edits, which are pairs of old and new text.

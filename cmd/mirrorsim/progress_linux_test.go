@@ -147,7 +147,8 @@ func TestAnEndedBarLeavesOnlyTheOutput(t *testing.T) {
 func TestTheProgressNamesTheSearchForTheCause(t *testing.T) {
 	sweeps(t)
 	for line, want := range map[string]string{
-		"shrink --seed 3 --runs 5":                       `finding the cause.*\r +\rmirrorsim: note: .*\n.*shrink, \d+ steps.*\r +\rmirrorsim: stopped early`,
+		"shrink --seed 3 --runs 5": `finding the cause.*\r +\rmirrorsim: note: .*\n` +
+			`.*shrink, \d+ steps.*\r +\rmirrorsim: stopped early`,
 		"sweep --seed-start 3 --count 1 --shrink-runs 5": `finding the cause of group 1 of 1.*\r +\r$`,
 	} {
 		if shown := shownOnATerminal(t, line+" --faults light --protocol aligned"); !regexp.MustCompile(want).MatchString(shown) {

@@ -88,7 +88,7 @@ func (x executable) measure(j job) (cost, error) {
 	if err != nil {
 		return cost{}, err
 	}
-	defer os.RemoveAll(dir)
+	defer func() { _ = os.RemoveAll(dir) }() // a leftover changes no figure
 	if err := x.prepare(j, dir); err != nil {
 		return cost{}, err
 	}
@@ -127,7 +127,7 @@ func (x executable) execute(args string, exit int, output string) (*os.ProcessSt
 	if err != nil {
 		return nil, err
 	}
-	defer stdout.Close()
+	defer func() { _ = stdout.Close() }() // only the child writes to it
 	var stderr strings.Builder
 	cmd := exec.Command(binary, fields...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = filepath.Dir(output), stdout, &stderr

@@ -486,9 +486,16 @@ func TestCleanedOnceMore(t *testing.T) {
 	left := func(n int) *record.Batch { return x.Compact(func(i int) bool { return i < n }) }
 	s := ledger.NewShadow()
 	s.Push(x, left(2), ledger.Removal{Cleaned: 9}, 1, &TwoClusters)
-	s.End = 3
+	s.End = 12
 	s.Compact(0, left(1))
 	if got := s.At(0).Cleaned; got != 9 {
 		t.Errorf("it knew of what is below %d, want 9", got)
+	}
+	s = ledger.NewShadow()
+	s.Push(x, left(2), ledger.Removal{Cleaned: 9}, 1, &TwoClusters)
+	s.End = 3 // a truncation has removed what the first pass had read above that
+	s.Compact(0, left(1))
+	if got := s.At(0).Cleaned; got != 3 {
+		t.Errorf("after a truncation, it knew of what is below %d, want 3", got)
 	}
 }

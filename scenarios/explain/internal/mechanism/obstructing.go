@@ -8,7 +8,7 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// MayObstruct reports whether r, a run of s, had a trigger of a finding of [Obstructing]: a fault, a change of leaders or a refused request.
+// MayObstruct reports whether r, a run of s, had a trigger of a finding of [Obstructing]: a fault, a leader change or a refused request.
 func MayObstruct(s *format.Scenario, r *runner.Result) bool {
 	triggers := func(due format.Due) bool {
 		switch due.Step.Do.(type) {

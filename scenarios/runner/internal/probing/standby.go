@@ -50,7 +50,7 @@ func checkMirroring(run Run, tp format.TP, c id.Cluster, p id.Partition) *shortf
 	}
 	switch production, state := l.Seek(p).Loss.Authority, l.State(c, p); {
 	case production == c:
-		return &shortfall{tp: tp, kind: "production", text: func() string { return fmt.Sprintf("%s is in production on %s", tp.Topic, tp.Cluster) }}
+		return &shortfall{tp: tp, kind: "production", text: func() string { return tp.Topic + " is in production on " + tp.Cluster }}
 	case state == record.Unknown || production == ledger.NoCluster:
 		return lacks("unmirrored", func() string { return fmt.Sprintf("%v is not mirrored", tp) })
 	case state != record.Mirroring:
@@ -76,7 +76,9 @@ func commits(run Run, tp format.TP, production id.Cluster, offset int64) test {
 				return fmt.Sprintf("a new record of %v does not reach %s", run.Layout().NameOf(production, p), tp.Cluster)
 			}}
 		case copied.HighWatermark <= offset:
-			return &shortfall{tp: tp, kind: "uncommitted", text: func() string { return fmt.Sprintf("%v gets a new record, but does not commit it", tp) }}
+			return &shortfall{tp: tp, kind: "uncommitted", text: func() string {
+				return fmt.Sprintf("%v gets a new record, but does not commit it", tp)
+			}}
 		}
 		return nil
 	}
