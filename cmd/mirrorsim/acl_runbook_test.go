@@ -68,5 +68,5 @@ func TestTheShippedSwitchKeepsAnACL(t *testing.T) {
 	rightResult{command: verify}.check(t, shipped)
 
 	idle := strings.NewReplacer(" absent\n", "\n", "create to-east\n", "").Replace(shipped)
-	rightResult{command: verify, exit: 1, want: "east has no ACL " + acl}.check(t, idle)
+	rightResult{command: verify, exit: 1, want: "mirror to-east removed ACL " + acl}.check(t, idle)
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// mistake replaces lines of an example runbook.
+// mistake replaces lines of a runbook in testdata/mistakes, whose checks are written out one by one.
 type mistake struct {
 	example  string
 	from, to int    // the lines that are replaced
@@ -21,7 +21,7 @@ type mistake struct {
 // save writes the runbook into a new working directory, so that its name is as short as a user's.
 func (m mistake) save(t *testing.T, file string) {
 	t.Helper()
-	lines := strings.SplitAfter(contentOf(t, shippedRunbooks+m.example+".scn"), "\n")
+	lines := strings.SplitAfter(contentOf(t, "testdata/mistakes/"+m.example+".scn"), "\n")
 	t.Chdir(t.TempDir())
 	saveAs(t, file, strings.Join(slices.Replace(lines, m.from-1, m.to, m.with), ""))
 }

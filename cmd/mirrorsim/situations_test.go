@@ -23,7 +23,7 @@ func TestARefusedOrStuckStepNamesItsStateAndCause(t *testing.T) {
 			want: "east, cannot be reached; a copy is read-only until it is stopped" + noRemedy},
 		"stop-right-after-the-start": {exit: 1,
 			want: "LOG_ALIGNMENT in mirror back on east" + cites("start orders in back") +
-				". Remedy: add .* `until same-log west/orders east/orders`"},
+				". Remedy: add `until caught-up orders in back`"},
 		"resume-after-drill": {exit: 1, unwanted: "remove|leave",
 			want: "STOPPED in mirror out on ams" + cites("stop t in out") +
 				". Remedy: .* with `start t in out` .a start discards .* only to ams"},
@@ -34,9 +34,9 @@ func TestARefusedOrStuckStepNamesItsStateAndCause(t *testing.T) {
 		"forgot-topic": {exit: 1, unwanted: `outage|\bfault|recover|is back`,
 			want: "accounts is FAILED in mirror home on fra" + cites("start trades accounts in home") + ".* MIRRORING in mirror out .* loop"},
 		"warning-omits-recover": {exit: 4, unwanted: deadSourceHelp,
-			want: "no retries left .* can be reached; add `recover orders in m`, .* before this step"},
+			want: "no retries left .* can be reached; add `recover orders in m` and `until caught-up orders in m` before this step"},
 		"manual-stop-after-an-outage": {exit: 4, unwanted: deadSourceHelp + "|`recover",
-			want: "with retries left .* can be reached; add `until state west/orders=MIRRORING`"},
+			want: "with retries left .* can be reached; add `until caught-up orders in m`"},
 		"pattern-misses-a-topic": {want: unstoppedNote + `west/payments\. `, unwanted: "warning"},
 	})
 	rightResult{command: "scenarios verify --seeds 0 --allow-known --verbose", exit: 1,
@@ -65,7 +65,7 @@ func TestVariantsOfSituationRunbooks(t *testing.T) {
 		"the stop waits for the retry": {"manual-stop-after-an-outage", []string{"stop in", catchUp + "stop in"}, rightResult{}},
 		"two topics need the recover": {"warning-omits-recover",
 			[]string{"start orders", "topic ord2 on east partitions=1 replicas=3\nstart ord2 orders", "recover orders", "recover *"},
-			rightResult{exit: 4, want: "add `recover orders ord2 in m`, .*west/orders=MIRRORING.*west/ord2=MIRRORING"}},
+			rightResult{exit: 4, want: "add `recover orders ord2 in m` and `until caught-up orders ord2 in m`"}},
 		"no step can follow an unfinished one": {"warning-omits-recover", []string{recovery, ""},
 			rightResult{command: withAllAdvice, exit: 1, want: "ends FAILED: [^;]*; the run was cut short", unwanted: "the last step"}},
 		"an expectation covers the refusal": {"early-delete", []string{"delete out\n", "delete out\nexpect error last=NONE\n"},

@@ -27,7 +27,7 @@ var stopResults = map[string]rightResult{
 	"processor-paused-before-the-sync": {exit: 1, want: blamesThePause + "the stop"},
 	"stop-blip-pause-heal":             {exit: 1, want: blamesThePause + "the stop"},
 
-	"pattern-meets-own-topic":     {exit: 1, want: hasNamesake + ".* payments west 6 ", unwanted: "Add it to"},
+	"pattern-meets-own-topic":     {exit: 1, want: hasNamesake + ".* payments of east west 6 ", unwanted: "Add it to"},
 	"start-would-discard-records": {exit: 1, want: "Add it to a `start`, which " + discardsOnWest},
 	"no-start-follows":            {exit: 1, want: "no `start` of the mirror .* A `start` " + discardsOnWest},
 	"discarded-is-offered-for-production": {exit: 1,

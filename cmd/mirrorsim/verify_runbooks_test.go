@@ -109,8 +109,8 @@ func TestShippedRunbooks(t *testing.T) {
 		if _, formatted, _ := command("scenarios", "fmt", file); formatted != text {
 			t.Errorf("%s is not formatted:\n%s", name, formatted)
 		}
-		if !strings.Contains(text, "\nprotocol aligned\n") || !strings.Contains(text, "\nexpect no-loss") {
-			t.Errorf("%s must use aligned and expect no-loss", name)
+		if !strings.Contains(text, "\nprotocol aligned\n") || !strings.Contains(text, "\nexpect serving ") {
+			t.Errorf("%s must use aligned and expect serving", name)
 		}
 	}
 }

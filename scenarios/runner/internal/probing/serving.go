@@ -123,7 +123,8 @@ func (s serving) gets(group id.Node, tp format.TP, offset int64) test {
 
 func (s serving) ofReader(group id.Node, tp format.TP, c id.Cluster, p id.Partition) *shortfall {
 	name := s.run.Layout().Names.Node(group)
-	return &shortfall{tp: tp, kind: "group " + name, client: name, text: func() string {
+	hasOffset := format.CommittedIs{Client: name, TP: tp, Offset: 0} // the report explains an offset that was not synced
+	return &shortfall{tp: tp, kind: "group " + name, client: name, part: hasOffset, text: func() string {
 		_, reading := s.run.Ledger().Clients.Position(group, c, p)
 		switch code := s.stoppedWith(group, c, p); {
 		case s.run.World().Node(group) == nil:
