@@ -484,18 +484,13 @@ func TestDivergencesThatLeadToSomething(t *testing.T) {
 func TestCleanedOnceMore(t *testing.T) {
 	x := new(Builder).Data(P1, 3, 7, 0).At(0, 0)
 	left := func(n int) *record.Batch { return x.Compact(func(i int) bool { return i < n }) }
-	s := ledger.NewShadow()
-	s.Push(x, left(2), ledger.Removal{Cleaned: 9}, 1, &TwoClusters)
-	s.End = 12
-	s.Compact(0, left(1))
-	if got := s.At(0).Cleaned; got != 9 {
-		t.Errorf("it knew of what is below %d, want 9", got)
-	}
-	s = ledger.NewShadow()
-	s.Push(x, left(2), ledger.Removal{Cleaned: 9}, 1, &TwoClusters)
-	s.End = 3 // a truncation has removed what the first pass had read above that
-	s.Compact(0, left(1))
-	if got := s.At(0).Cleaned; got != 3 {
-		t.Errorf("after a truncation, it knew of what is below %d, want 3", got)
+	for end, want := range map[int64]int64{12: 9, 3: 3} { // a truncation to 3 has removed what the first pass had read above that
+		s := ledger.NewShadow()
+		s.Push(x, left(2), ledger.Removal{Cleaned: 9}, 1, &TwoClusters)
+		s.End = end
+		s.Compact(0, left(1))
+		if got := s.At(0).Cleaned; got != want {
+			t.Errorf("with the log end at %d, it knew of what is below %d, want %d", end, got, want)
+		}
 	}
 }
