@@ -49,8 +49,8 @@ func TestTheStatementsOfAnOutcome(t *testing.T) {
 		"a forgotten group":        {leave + promote + ship + serving, 1, "bill does not read west/pay-0"},
 		"a forgotten partition":    {leave + promote + "consume ship west/orders-1; " + bill + serving, 1, "ship does not read west/orders-0"},
 		"a forgotten unused topic": {leave + waits + "; stop orders pay in m; " + ship + bill + serving, 1, "spare is in production on east"},
-		"a group without an offset": {"config m on west exclude-groups=ship; " + leave + promote + "consume ship west/orders reset=none; " + bill +
-			serving, 1, "ship has stopped reading west/orders-0 .* exclude"},
+		"a group without an offset": {"config m on west exclude-groups=ship; " + leave + promote + "consume ship west/orders reset=none; " +
+			bill + serving, 1, "ship has stopped reading west/orders-0 .* exclude"},
 		"a group that is down":      {"fault crash ship; expect serving * on east", 1, "ship is down"},
 		"a group that is cut off":   {"fault cut ship>east; expect serving * on east", 1, "ship does not get a new record of east/orders-0"},
 		"too few replicas":          {"fault crash east1; fault crash east2; expect serving pay on east", 1, "a write to east/pay-0 fails"},
