@@ -26,7 +26,6 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 		{"commit-marker-expired-on-the-source", 1, []string{"NEW loss-accounted"}, "delete.retention.ms=2\n", "delete.retention.ms=86400000\n"},
 		{"deposed-leader-misses-a-deleted-marker", 1, []string{"NEW consumer-progress"}, "at 104380ms delete-records A/t-0\n", ""},
 		{"partitions-copy-configs-from-two-brokers", 0, []string{"KNOWN migration-sync-overtaken"}, "at 70s fault stale a0 for 5s\n", ""},
-		{"offset-after-compacted-records", 1, []string{"NEW metadata-sync", "still has no offset"}, "compact A/t-0\n", ""},
 		{"late-bump-during-a-stop", 1,
 			[]string{"NEW epoch-order", "its leader epoch cache has no entry for that offset"},
 			"choose net-hold 1032 #18=20", ""},
@@ -51,6 +50,7 @@ func TestRareSwarmRunsThatMustNotBeReported(t *testing.T) {
 		"gap-refilled-behind-a-read", "key-written-after-its-removal",
 		"unclean-election-after-a-deletion", "lme-of-a-shorter-log", "transaction-record-comes-back", "deposed-leader-mirrors-on",
 		"write-expires-in-flight", "newer-value-lost-after-a-failover", "state-read-after-a-power-loss",
+		"offset-after-compacted-records",
 	} {
 		wantOutput(t, "run testdata/hardened/"+name+".scn", 0, "holds: ")
 	}

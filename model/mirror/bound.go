@@ -5,6 +5,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/mirror/internal/host"
 	"mirrorsim/model/mirror/internal/metasync"
+	"mirrorsim/model/plog"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
@@ -65,7 +66,7 @@ func epochEnd(r *replica.Replica, offset int64, epoch int32) int64 {
 		return protocol.NoEpochEnd
 	case offset <= r.Log.Start() && epoch > r.LeaderEpoch():
 		return -1
-	case offset <= r.Log.Start():
+	case offset <= r.Log.Start() || fitsGap(r.Log, offset, epoch):
 		return protocol.NoEpochEnd
 	}
 	_, end, ok := r.Log.EndOffsetFor(epoch)
@@ -73,6 +74,20 @@ func epochEnd(r *replica.Replica, offset int64, epoch int32) int64 {
 		return -1
 	}
 	return end
+}
+
+// fitsGap reports whether the record before offset was compacted away, and can have had that epoch. A source without mirroring
+// code does not send the epochs of its gaps, so only the next batch can vouch for one. An older epoch fits only the gap before
+// the first batch, where the offset skips no record.
+func fitsGap(log *plog.Log, offset int64, epoch int32) bool {
+	next := log.Read(offset-1, log.End(), 1)
+	if len(next) == 0 || next[0].Base < offset {
+		return false
+	}
+	if isFirst := log.Read(log.Start(), offset, 1) == nil; isFirst {
+		return epoch <= next[0].LeaderEpoch
+	}
+	return epoch == next[0].LeaderEpoch
 }
 
 // settled tells whether the partition's leader vouches for its log: with offset-after-stop=fenced it must be MIRRORING, with

@@ -131,6 +131,15 @@ func TestBoundOffset(t *testing.T) {
 	} {
 		same(t, c.what, ask(r, c.offset, c.epoch), answer(c.wantedCode, c.wantedOffset, c.wantedEpoch))
 	}
+	compacted := mirroring(t, join(plain(2, 1, 2), plain(6, 3, 2)), "offset-clamp", "hw-and-epoch")
+	unknown := answer(wire.UnknownLeaderEpoch, -1, -1)
+	same(t, "before the first batch, in its epoch", ask(compacted, 2, 1), answer(wire.OK, 2, 1))
+	same(t, "before the first batch, in an older epoch", ask(compacted, 1, 0), answer(wire.OK, 1, 0))
+	same(t, "before the first batch, in a newer epoch", ask(compacted, 2, 3), unknown)
+	same(t, "in a gap, in the epoch of the next batch", ask(compacted, 5, 3), answer(wire.OK, 5, 3))
+	same(t, "after a gap, in the epoch of the next batch", ask(compacted, 6, 3), answer(wire.OK, 6, 3))
+	same(t, "in a gap, in an epoch of neither batch", ask(compacted, 5, 2), unknown)
+	same(t, "before a gap, in the epoch of the next batch", ask(compacted, 4, 3), unknown)
 	unread := newRig(t, "offset-after-stop", "fenced")
 	unread.want(record.WantMirroring)
 	same(t, "a leader that has not read the state", ask(unread, 0, 0), answer(wire.TopicNotInClusterMirror, -1, -1))

@@ -21,7 +21,8 @@ func (OffsetClamp) decision() Decision {
 		option("leo", "The destination leader's log end offset."),
 		option("hw", "The destination's high watermark."),
 		option("hw-and-epoch", "The high watermark, and the local end of the offset's epoch. An offset whose epoch does not fit the "+
-			"local log is skipped. One without an epoch, or at the log start offset, needs no match. A lowered one takes the local epoch."),
+			"local log is skipped. One without an epoch, or at the log start offset, needs no match. One in a compaction gap may match "+
+			"the next batch. A lowered one takes the local epoch."),
 		option("local-leo", "The log end offset of the syncing broker's own replica, or the high watermark if it has none."))
 }
 
