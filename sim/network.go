@@ -69,7 +69,7 @@ type message struct {
 // n is down.
 func (w *World) Inject(n id.Node, b wire.Body) {
 	if w.nodes[n].alive {
-		w.resumePolls()
+		w.resumePollsForCommand(b)
 		w.put(id.None, n, b, w.now)
 	}
 }

@@ -9,10 +9,10 @@ import (
 )
 
 // An idle fetcher repeats one round: the leader's timer ends the long poll, an empty response goes out, and the next request is parked.
-// The world records such rounds. Once a poll has had two equal ones, and nothing has happened to its topic since they began, further
-// rounds would only postpone the timers that they arm. The world then postpones those itself, by whole periods. An event of the topic takes
-// back the rounds that have not begun, so the poll keeps its phase. The one difference is that the request stays parked during the round
-// trip of a skipped round.
+// The world records such rounds. Once a poll has had two equal ones, and nothing has happened to its partition since they began,
+// further rounds would only postpone the timers that they arm. The world then postpones those itself, by whole periods. An event of the
+// partition takes back the rounds that have not begun, so the poll keeps its phase. The one difference is that the request stays parked
+// during the round trip of a skipped round.
 
 // maxPollGap is the longest time for which the rounds of a poll are skipped. It bounds the delay of a change that has no event.
 const maxPollGap = 30 * id.Second
@@ -31,6 +31,12 @@ type polls struct {
 
 // topicPolls is the state of one topic's polls.
 type topicPolls struct {
+	changed id.Duration // the time of the last event that may concern all of its partitions
+	byIndex []partitionPolls
+}
+
+// partitionPolls is the state of one partition's polls.
+type partitionPolls struct {
 	changed id.Duration // the time of its last event that was no poll
 	list    []uint32    // the slots of the polls that have skipped rounds since then
 }
@@ -38,7 +44,7 @@ type topicPolls struct {
 // poll is one fetcher's fetch of one partition.
 type poll struct {
 	last, previous round
-	topic          id.Topic
+	partition      id.Partition
 	listed         bool
 	awaits         wire.Body              // the message with which the last round goes on; nil if it is over
 	seqs           [maxRoundTimers]uint64 // of the last round's timers, as long as nothing else has armed them
@@ -59,7 +65,11 @@ func (p *polls) clone() polls {
 	c := *p
 	c.bySlot, c.byTopic = slices.Clone(p.bySlot), slices.Clone(p.byTopic)
 	for i := range c.byTopic {
-		c.byTopic[i].list = slices.Clone(c.byTopic[i].list)
+		partitions := slices.Clone(c.byTopic[i].byIndex)
+		for k := range partitions {
+			partitions[k].list = slices.Clone(partitions[k].list)
+		}
+		c.byTopic[i].byIndex = partitions
 	}
 	return c
 }
@@ -67,6 +77,12 @@ func (p *polls) clone() polls {
 func (p *polls) ofTopic(t id.Topic) *topicPolls {
 	p.byTopic = reach(p.byTopic, int(t))
 	return &p.byTopic[t]
+}
+
+func (p *polls) ofPartition(x id.Partition) *partitionPolls {
+	t := p.ofTopic(x.Topic)
+	t.byIndex = reach(t.byIndex, int(x.Index))
+	return &t.byIndex[x.Index]
 }
 
 // reach extends s with zero values until it has index i.
@@ -93,8 +109,8 @@ func (w *World) skipRounds(e entry) bool {
 	}
 	w.postpone(x, by)
 	if !x.listed {
-		t := p.ofTopic(x.topic)
-		t.list, x.listed = append(t.list, e.slot), true
+		of := p.ofPartition(x.partition)
+		of.list, x.listed = append(of.list, e.slot), true
 		p.listed++
 	}
 	return true
@@ -111,7 +127,7 @@ func (w *World) repeats(x *poll) bool {
 			return false
 		}
 	}
-	return a.began > max(w.polls.anyChange, w.polls.ofTopic(x.topic).changed)
+	return a.began > max(w.polls.anyChange, w.polls.ofTopic(x.partition.Topic).changed, w.polls.ofPartition(x.partition).changed)
 }
 
 // postpone moves the timers of x that nothing else has touched. A negative time moves them back.
@@ -129,13 +145,23 @@ func (w *World) postpone(x *poll, by id.Duration) {
 // resumePollsFor resumes the polls that event e may concern.
 func (w *World) resumePollsFor(e *event.Event) {
 	switch {
-	case e.Kind == event.FetchAnswered, e.Kind == event.MirrorFetched:
+	case e.Kind == event.FetchAnswered, e.Kind == event.MirrorFetched, e.Kind == event.BatchPolled: // only what a fetch has returned
+	case e.Kind == event.PointReached: // a fault that strikes there has events of its own
 	case e.Partition.Topic == 0:
 		w.resumePolls()
+	case e.Partition.Index == 0: // an event of a whole topic has that index too
+		w.resumeTopic(w.polls.ofTopic(e.Partition.Topic))
 	default:
-		t := w.polls.ofTopic(e.Partition.Topic)
-		t.changed = w.now
-		w.resumeTopic(t)
+		w.resumePartition(w.polls.ofPartition(e.Partition))
+	}
+}
+
+// resumePollsForCommand resumes the polls that a command of the runner may concern.
+func (w *World) resumePollsForCommand(b wire.Body) {
+	if produce, ok := b.(*wire.ProduceCommand); ok && w.polls.on {
+		w.resumePartition(w.polls.ofPartition(produce.Partition))
+	} else {
+		w.resumePolls()
 	}
 }
 
@@ -147,9 +173,17 @@ func (w *World) resumePolls() {
 	}
 }
 
-// resumeTopic takes back the skipped rounds of a topic that have not begun.
 func (w *World) resumeTopic(t *topicPolls) {
-	for _, slot := range t.list {
+	t.changed = w.now
+	for i := range t.byIndex {
+		w.resumePartition(&t.byIndex[i])
+	}
+}
+
+// resumePartition takes back the skipped rounds of a partition that have not begun.
+func (w *World) resumePartition(p *partitionPolls) {
+	p.changed = w.now
+	for _, slot := range p.list {
 		x := &w.polls.bySlot[slot]
 		x.listed = false
 		if x.skipped == 0 {
@@ -160,6 +194,6 @@ func (w *World) resumeTopic(t *topicPolls) {
 			w.postpone(x, -ahead)
 		}
 	}
-	w.polls.listed -= len(t.list)
-	t.list = t.list[:0]
+	w.polls.listed -= len(p.list)
+	p.list = p.list[:0]
 }

@@ -35,7 +35,7 @@ func (w *World) fireAndRecord(e entry) {
 	x := &w.polls.bySlot[e.slot]
 	x.previous, x.last, x.awaits, x.skipped = x.last, round{began: e.at}, nil, 0
 	if res != nil && w.recordTimers(&x.last, n) {
-		x.topic, x.awaits = res.Partition.Topic, res
+		x.partition, x.awaits = res.Partition, res
 	}
 }
 

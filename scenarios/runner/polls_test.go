@@ -2,6 +2,7 @@ package runner
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -83,5 +84,35 @@ func TestSkippedPollsKeepTheTimeOfEveryOtherEvent(t *testing.T) {
 	got, left := history(true)
 	if diff := cmp.Diff(want, got); diff != "" || 2*left > all {
 		t.Errorf("%d of %d polls are left; times (-simulated +skipped):\n%s", left, all, diff)
+	}
+}
+
+// One partition takes one write after another, for many periods of the polls. The other partitions of its topic stay idle.
+func TestWritesResumeOnlyThePollsOfTheirPartition(t *testing.T) {
+	text := "scenario busy\ncluster A brokers=2\ntopic t on A partitions=3 replicas=2\n" +
+		"client p producer on A\nclient g group on A\nconsume g A/t\n" +
+		strings.Repeat("produce p A/t-1 1\n", 2500) + "produce p A/t-2 1\nwait 1s\n"
+	s, err := format.Parse(t.Name(), []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	history := func(large bool) (reads []id.Duration, idlePolls int) {
+		_, err := Run(s, Options{asIfLarge: large, Observers: []Observer{Listener(func(e *event.Event) {
+			switch {
+			case e.Kind == event.BatchPolled:
+				reads = append(reads, e.At)
+			case e.Kind == event.FetchAnswered && e.Partition.Index == 2:
+				idlePolls++
+			}
+		})}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return reads, idlePolls
+	}
+	want, all := history(false)
+	got, left := history(true)
+	if diff := cmp.Diff(want, got); diff != "" || len(want) == 0 || 2*left > all {
+		t.Errorf("%d of %d idle polls are left; times of the %d reads (-simulated +skipped):\n%s", left, all, len(want), diff)
 	}
 }
