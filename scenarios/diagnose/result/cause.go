@@ -27,6 +27,7 @@ type cause struct {
 	afterStop   int    // the line of the stop that had moved production away before a blamed write
 	inFlight    bool
 	awaitsStart bool // a later start of the mirror would have copied the records
+	unprocessed bool // a processor had yet to reach the inputs when the run ended
 	acceptable  bool // a runbook may intend it
 }
 
@@ -36,6 +37,11 @@ func (c cause) reason() string {
 
 func (c cause) under(heading string) cause {
 	c.heading = heading
+	return c
+}
+
+func (c cause) asUnprocessed() cause {
+	c.unprocessed = true
 	return c
 }
 

@@ -215,7 +215,7 @@ func (b *builder) causeOfNoResult(q *processors, app string, x ledger.ProcessFau
 	switch resumed := q.resumption(app, func(e *entry) bool { return e.Cluster == x.Cluster }); {
 	case resumed == nil:
 		return blame(nil, "%s never read this partition on %s, where production ends. It needs a `process` step there, at a time when it "+
-			"is up and its topics exist.", app, here)
+			"is up and its topics exist.", app, here).asUnprocessed()
 	case resumed.Code != wire.OK:
 		return blame(started, "%s then stopped on %s with %v. If the production of its outputs is to move there, "+
 			"promote them before it starts, once the logs are equal.", app, here, resumed.Code)
@@ -224,7 +224,7 @@ func (b *builder) causeOfNoResult(q *processors, app string, x ledger.ProcessFau
 		return blame(q.log.During(gone.Moment), "%s deleted the inputs during this step, before %s had processed them.", q.name(gone.Cluster),
 			app)
 	case resumed.To <= x.Offset:
-		return blame(nil, "%s had not processed them on %s when the run ended. It had left, crashed or could not commit.", app, here)
+		return blame(nil, "%s had not processed them on %s when the run ended. It had left, crashed or could not commit.", app, here).asUnprocessed()
 	default:
 		setter, _ := q.offsetSetter(app, resumed)
 		return blame(cmp.Or(setter, started), "%s then resumed on %s above inputs that had no result.", app, here)
