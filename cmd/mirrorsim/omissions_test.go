@@ -118,3 +118,44 @@ func TestTheMigrationFailsIfItsRollbackMovesEveryTopic(t *testing.T) {
 	runbook := tooWide.Replace(contentOf(t, shippedRunbooks+"migration.scn"))
 	rightResult{exit: 1, want: "is not met: audit is in production on east"}.check(t, runbook)
 }
+
+// The sync of the group's offset takes so long that the mirror copies refunds meanwhile, in every run.
+func TestAStopOfMoreTopicsThanHaveCaughtUpDoesNotPass(t *testing.T) {
+	const before = `scenario partial
+cluster east brokers=2
+cluster west brokers=2
+topic orders on east partitions=1 replicas=2
+topic refunds on east partitions=1 replicas=2
+client shop producer on east
+client shipping group on east
+mirror m from east to west
+start * in m
+consume shipping east/orders
+wait 90s
+produce shop east/orders-0 3
+until read shipping=3
+leave shipping on east
+`
+	const write, partial, stop = "produce shop east/refunds-0 2\n", "until caught-up orders in m\n", "stop * in m\n"
+	const after = "until writable west/orders\nconsume shipping west/orders reset=none\nwait 1m\n"
+	untested := rightResult{exit: 4, want: "until caught-up orders in m. does not wait for the last writes to refunds, which line 17 stops"}
+	for name, c := range map[string]struct {
+		steps string
+		want  rightResult
+	}{
+		"a written topic is left out": {write + partial + stop, untested},
+		"the topic is idle":           {partial + stop, rightResult{}},
+		"the topic is not stopped":    {write + partial + "stop orders in m\n", rightResult{}},
+		"it has an earlier line":      {write + "until caught-up refunds in m\n" + partial + stop, rightResult{}},
+		"it has a later line":         {write + partial + "until caught-up refunds in m\n" + stop, rightResult{}},
+		"the stop is delayed":         {write + partial + "after 1m " + stop, rightResult{}},
+		"it has another kind of wait": {write + "until same-log east/refunds west/refunds\n" + partial + stop, rightResult{}},
+	} {
+		t.Run(name, func(t *testing.T) { c.want.check(t, before+c.steps+after) })
+	}
+}
+
+func TestATimeoutDoesNotBlameAProcessorWhoseStepComesLater(t *testing.T) {
+	runbook := strings.Replace(contentOf(t, "../../docs/examples/guide/switch.scn"), "stop * in to-west", "stop orders in to-west", 1)
+	rightResult{exit: 1, want: "invoices is MIRRORING in mirror to-west", unwanted: "No result from"}.check(t, runbook)
+}

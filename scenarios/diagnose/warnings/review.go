@@ -36,6 +36,7 @@ type Review struct {
 	filters      filters
 	patternStops patternStops
 	exclusions   vainExclusions
+	catchUps     partialCatchUps
 	tombstones   overdueTombstones
 
 	// Harm.
@@ -93,6 +94,7 @@ func New(tl *timeline.Timeline, tracker *obstacles.Tracker, thorough bool) *Revi
 	r.cleanings = cleanings{subject: s, compacted: map[place]bool{}}
 	r.filters = filters{subject: s}
 	r.exclusions = vainExclusions{subject: s}
+	r.catchUps = partialCatchUps{subject: s, unawaited: map[topicOn]*format.Step{}}
 	r.tombstones = overdueTombstones{subject: s}
 	r.patternStops = patternStops{subject: s, unreliableStops: &r.unreliableStops, sentAt: map[uint32]uint64{}}
 
@@ -141,6 +143,7 @@ func (r *Review) Observe(e *event.Event) {
 	r.setbacks.observe(e)
 	r.failures.observe(e)
 	r.patternStops.observe(e)
+	r.catchUps.observe(e)
 	r.moves.observe(e)
 	r.tombstones.observe(e)
 	r.faults.observe(e)
@@ -159,10 +162,12 @@ func (r *Review) Step(note runner.Note) {
 		r.autoCreations.stepBegun(n.Step.Do)
 		r.cleanings.stepBegun(n.Step.Do)
 		r.exclusions.stepBegun(n.Step)
+		r.catchUps.stepBegun(n.Step)
 	case runner.StepPerformed:
 		r.cleanings.stepPerformed(n.Do)
 	case runner.StepCompleted:
 		r.acceptance.stepCompleted()
+		r.catchUps.stepCompleted(r.run.Current())
 	case runner.StepTimedOut:
 		if n.GoesOn {
 			r.warn.stepUnused(detailed("timed out", n.Found, "allow more time, or use `wait` if that is intended"))
