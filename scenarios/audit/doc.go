@@ -101,9 +101,9 @@
 // CRC-32C. It was measured on two busy AMD EPYC cores, where the ratios vary by about a quarter between runs. docs/performance.md has
 // the result for equal logs in batches of 16 KB. The other results are:
 //
-//   - Equal logs: 1.3 with batches of 1 KB, and 2.1 with batches of 300 bytes.
-//   - Logs that diverge halfway, with a failback prediction: 1.1 with batches of 16 KB.
-//   - One million distinct keys compacted away on one side: 8.1 with batches of 16 KB. Explaining a gap takes further passes that decode
+//   - Equal logs: 1.6 with batches of 1 KB, and 2.5 with batches of 300 bytes.
+//   - Logs that diverge halfway, with a failback prediction: 1.2 with batches of 16 KB.
+//   - One million distinct keys compacted away on one side: 11 with batches of 16 KB. Explaining a gap takes further passes that decode
 //     records and look up keys.
 //
 // "mirrorsim audit --json" on 60,000 replicas needs 85 MB.
