@@ -224,7 +224,8 @@ func (b *builder) causeOfNoResult(q *processors, app string, x ledger.ProcessFau
 		return blame(q.log.During(gone.Moment), "%s deleted the inputs during this step, before %s had processed them.", q.name(gone.Cluster),
 			app)
 	case resumed.To <= x.Offset:
-		return blame(nil, "%s had not processed them on %s when the run ended. It had left, crashed or could not commit.", app, here).asUnprocessed()
+		return blame(nil, "%s had not processed them on %s when the run ended. It had left, crashed or could not commit.",
+			app, here).asUnprocessed()
 	default:
 		setter, _ := q.offsetSetter(app, resumed)
 		return blame(cmp.Or(setter, started), "%s then resumed on %s above inputs that had no result.", app, here)
