@@ -84,7 +84,7 @@ func (c *collector) losses() (list []Problem) {
 		paragraphs = result.Paragraphs(c.table)
 	}
 	for _, p := range paragraphs {
-		if (p.Provisional || p.Unprocessed) && c.ignoresEnd() {
+		if (p.Provisional || p.AwaitsStep) && c.ignoresEnd() {
 			continue
 		}
 		loss := Problem{Kind: Loss, When: p.When, Line: p.Line, Topics: p.Topics, AfterStop: p.AfterStop,

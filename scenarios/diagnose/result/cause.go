@@ -27,7 +27,7 @@ type cause struct {
 	afterStop   int    // the line of the stop that had moved production away before a blamed write
 	inFlight    bool
 	awaitsStart bool // a later start of the mirror would have copied the records
-	unprocessed bool // a processor had yet to reach the inputs when the run ended
+	awaitsStep  bool // the run has ended before the step that starts the processor
 	acceptable  bool // a runbook may intend it
 }
 
@@ -37,11 +37,6 @@ func (c cause) reason() string {
 
 func (c cause) under(heading string) cause {
 	c.heading = heading
-	return c
-}
-
-func (c cause) asUnprocessed() cause {
-	c.unprocessed = true
 	return c
 }
 

@@ -32,7 +32,7 @@ type Paragraph struct {
 	RuledOut    bool // by an expectation, even if the run has ended before it
 	Provisional bool // the records may yet become readable
 	AwaitsStart bool // the records are lost only because the run ends without a start of their mirror
-	Unprocessed bool // a processor had yet to reach the inputs when the run ended
+	AwaitsStep  bool // the run has ended before the step that starts the processor
 	OfProcessor bool // it is about results, and not about records
 }
 
@@ -94,7 +94,7 @@ func (t *Table) describe(same []Loss) Paragraph {
 // paragraphOf returns the paragraph of a harm with a cause.
 func (t *Table) paragraphOf(headline string, c cause) Paragraph {
 	p := Paragraph{Headline: headline, Line: c.Line, When: PositionOfStep(t, c.Number, c.Line), Remedy: c.likeliest, Section: c.section}
-	p.AfterStop, p.AwaitsStart, p.Unprocessed = c.afterStop, c.awaitsStart, c.unprocessed
+	p.AfterStop, p.AwaitsStart, p.AwaitsStep = c.afterStop, c.awaitsStart, c.awaitsStep
 	if c.Step == "" || c.awaitsStart {
 		p.When = PositionNow(t.timeline)
 	}

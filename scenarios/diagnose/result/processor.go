@@ -213,9 +213,13 @@ func (b *builder) causeOfNoResult(q *processors, app string, x ledger.ProcessFau
 	started := q.groups.lastProcess(app, q.log.End())
 	gone := q.removal(timeline.Expired, x.Cluster, x.Offset, moment{})
 	switch resumed := q.resumption(app, func(e *entry) bool { return e.Cluster == x.Cluster }); {
+	case (resumed == nil || resumed.To <= x.Offset) && q.startsLater(app, here):
+		c := blame(nil, "the run ended before the `process` step that starts %s on %s.", app, here)
+		c.awaitsStep = true
+		return c
 	case resumed == nil:
 		return blame(nil, "%s never read this partition on %s, where production ends. It needs a `process` step there, at a time when it "+
-			"is up and its topics exist.", app, here).asUnprocessed()
+			"is up and its topics exist.", app, here)
 	case resumed.Code != wire.OK:
 		return blame(started, "%s then stopped on %s with %v. If the production of its outputs is to move there, "+
 			"promote them before it starts, once the logs are equal.", app, here, resumed.Code)
@@ -224,12 +228,23 @@ func (b *builder) causeOfNoResult(q *processors, app string, x ledger.ProcessFau
 		return blame(q.log.During(gone.Moment), "%s deleted the inputs during this step, before %s had processed them.", q.name(gone.Cluster),
 			app)
 	case resumed.To <= x.Offset:
-		return blame(nil, "%s had not processed them on %s when the run ended. It had left, crashed or could not commit.",
-			app, here).asUnprocessed()
+		return blame(nil, "%s had not processed them on %s when the run ended. It had left, crashed or could not commit.", app, here)
 	default:
 		setter, _ := q.offsetSetter(app, resumed)
 		return blame(cmp.Or(setter, started), "%s then resumed on %s above inputs that had no result.", app, here)
 	}
+}
+
+// startsLater reports whether a step that the run has not reached starts app on the topic, on that cluster.
+func (q *processors) startsLater(app, cluster string) bool {
+	reached := 0
+	if n := len(q.log.Steps); n > 0 {
+		reached = q.log.Steps[n-1].Number
+	}
+	return slices.ContainsFunc(q.scenario.Unroll()[1:], func(due format.Due) bool {
+		a, ok := due.Step.Do.(*format.Process)
+		return ok && due.Number > reached && a.Client == app && a.From.Cluster == cluster && a.From.Topic == q.topic
+	})
 }
 
 // originOf returns the deletion of an offset that a mirror's deletion has followed. Any other deletion is its own origin.
