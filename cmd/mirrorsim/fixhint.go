@@ -31,7 +31,7 @@ func (x *source) diagnose(ctx context.Context, diag io.Writer) *explain.Verdict 
 		return nil
 	}
 	if isTerminal(diag) && r.Events > slowHintEvents {
-		fmt.Fprintln(diag, "mirrorsim: repeating the run to look for a known flaw or a missing step; press Ctrl-C to skip that")
+		fmt.Fprintln(diag, "mirrorsim: repeating the run to look for a known flaw; press Ctrl-C to skip that")
 	}
 	v, err := explain.Advise(ctx, x.Steps, x.design, x.Options, r)
 	if err != nil {

@@ -3,6 +3,7 @@ package assess
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"mirrorsim/checkers/spell"
@@ -16,7 +17,8 @@ import (
 // an exact line that some seed refutes gives way to an excuse.
 const maxRounds = 4
 
-// Acceptance is the edits that accept everything that a runbook's runs have met. One run of each outcome has been repeated with them.
+// Acceptance is the edits that accept everything that a runbook's runs have met. They were tried in one run of each outcome, and in the
+// slow run.
 type Acceptance struct {
 	Edits []remedy.Edit `json:"edits"`
 	Runs  int           `json:"runs"`
@@ -34,6 +36,9 @@ func (p *Plan) Accept(ctx context.Context, d *Decision) *Acceptance {
 	}
 	a := amendment{original: p.Scenario, draft: draft}
 	examples := lists.Map(d.outcomes, func(o *outcome) Run { return o.example })
+	if d.slow != nil && !slices.ContainsFunc(examples, func(x Run) bool { return x.IsSlow() }) {
+		examples = append(examples, *d.slow)
+	}
 	trial := *p
 	trial.AllowKnown, trial.Classify = true, acceptViolations
 	for range maxRounds {

@@ -118,7 +118,7 @@ func (a *amendment) replaceFailedLines(outcomes []*outcome) bool {
 			return false
 		}
 	}
-	return !slices.ContainsFunc(refuted, func(w warnings.Warning) bool { return !a.excuse(w) })
+	return !slices.ContainsFunc(refuted, func(w warnings.Warning) bool { return !a.excuseInstead(w) })
 }
 
 func (a *amendment) remove(line int) bool {
@@ -154,11 +154,24 @@ func (a *amendment) accept(w warnings.Warning, outcomes []*outcome, tried []subj
 	}
 	a.tried = append(a.tried, subjectOf(w))
 	line, ok := exactLine(w, outcomes)
-	if !ok { // an excuse would also hide any other request that a seed makes fail
-		return w.Kind != warnings.RequestFailed && a.excuse(w)
+	if !ok {
+		return a.excuseInstead(w)
 	}
+	line.Calm = line.Calm && a.hasDefaultSchedule()
 	a.add(line, w)
 	return true
+}
+
+// hasDefaultSchedule reports whether any run of the file checks a line with "on-schedule calm".
+func (a *amendment) hasDefaultSchedule() bool {
+	isPerturbing := func(due format.Due) bool { return due.Step.IsBackgroundFault() }
+	return len(a.original.Schedule) == 0 && !slices.ContainsFunc(a.original.Unroll()[1:], isPerturbing)
+}
+
+// excuseInstead excuses a warning that no exact line accepts in all runs. A failed request gets no excuse, which would also hide any other
+// request that a seed makes fail.
+func (a *amendment) excuseInstead(w warnings.Warning) bool {
+	return w.Kind != warnings.RequestFailed && a.excuse(w)
 }
 
 func (a *amendment) excuse(w warnings.Warning) bool {

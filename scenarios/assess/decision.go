@@ -160,7 +160,7 @@ func (x *Run) Exposed() *format.Scenario {
 	if harm == nil {
 		return x.Steps
 	}
-	exposed := withFinalLines(x.Steps.WithDefaults(), format.Expect{Do: harm.RuledOutBy})
+	exposed := withFinalLine(x.Steps.WithDefaults(), harm.RuledOutBy)
 	exposed.Origin |= format.TestCase
 	return exposed
 }
@@ -179,14 +179,11 @@ func (x *Run) SoleHarm() *warnings.Warning {
 	return &harms[first]
 }
 
-// withFinalLines returns a copy of s with more expectations, on the lines after its last statement.
-func withFinalLines(s *format.Scenario, lines ...format.Expect) *format.Scenario {
-	c := *s
-	c.Expect = slices.Clone(s.Expect)
-	for i, e := range lines {
-		e.Line, e.After = lastLine(s)+1+i, len(s.Steps)
-		c.Expect = append(c.Expect, e)
-	}
+// withFinalLine returns a copy of s with an expectation on the line after its last statement.
+func withFinalLine(s *format.Scenario, do format.Expectation) *format.Scenario {
+	c, e := *s, format.Expect{Do: do}
+	e.Line, e.After = lastLine(s)+1, len(s.Steps)
+	c.Expect = append(slices.Clip(s.Expect), e)
 	return &c
 }
 

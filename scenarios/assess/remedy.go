@@ -180,7 +180,8 @@ func (r *Remedy) String() string {
 		numbers := lists.Map(removals, func(e remedy.Edit) string { return fmt.Sprint(e.Line) })
 		text += fmt.Sprintf("  Remove %s %s.\n", english.PluralWord(len(numbers), "line", "lines"), wording.And(numbers))
 	}
-	for _, block := range lists.Group(r.Edits[len(removals):], func(a, b remedy.Edit) bool { return a.Before == b.Before && a.Line == b.Line }) {
+	samePlace := func(a, b remedy.Edit) bool { return a.Before == b.Before && a.Line == b.Line }
+	for _, block := range lists.Group(r.Edits[len(removals):], samePlace) {
 		switch e := block[0]; {
 		case e.Line > 0:
 			text += fmt.Sprintf("  Change line %d to:\n", e.Line)

@@ -14,7 +14,6 @@
 //     first, and then "Cost:". Check the action against the differences from real brokers in docs/fidelity.md. It is one paragraph without
 //     links, because commands print it too. docs/examples/workarounds/NAME.scn meets the flaw. A variant has only a workaround of its own.
 //     Every mirroring flaw that is common or occasional has this paragraph.
-//   - "Workaround in short:" is the one sentence that a default report prints. It keeps any condition without which records are lost.
 //   - "Workaround tested:" completes the words "This was tested", as with "in the model only". NAME-avoided.scn is the test in the model.
 //     Both are absent if no way is known.
 //   - "Workaround details:" has further steps and links, which the page shows and commands do not print. It is optional.

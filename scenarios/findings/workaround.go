@@ -16,7 +16,6 @@ const testedRevision = "aligned"
 type Workaround struct {
 	Finding string
 	Advice  string // Markdown without links
-	Brief   string // one sentence of it, with its condition
 	Tested  string // where it ran, as in "in the model only"; empty if Advice says that no workaround is known
 
 	link string // a variant is on the page of its root cause
@@ -45,14 +44,8 @@ func WorkaroundIn(s *format.Scenario) *Workaround {
 	if advice == "" {
 		return nil
 	}
-	return &Workaround{Finding: s.Name, Advice: advice, Brief: Paragraph(s, "Workaround in short"),
-		Tested: Paragraph(s, "Workaround tested"),
-		link:   "docs/findings/" + cmp.Or(s.Finding.Cause, s.Name) + ".md#workaround"}
-}
-
-// Short returns the workaround as a default report prints it: one sentence, and the page that has the rest.
-func (w *Workaround) Short() string {
-	return fmt.Sprintf("Workaround: %s See %s", w.Brief, w.link)
+	return &Workaround{Finding: s.Name, Advice: advice, Tested: Paragraph(s, "Workaround tested"),
+		link: "docs/findings/" + cmp.Or(s.Finding.Cause, s.Name) + ".md#workaround"}
 }
 
 // Link returns a line that only points to the workaround of a finding, or "" if it has none under that revision.

@@ -106,8 +106,8 @@ func (f *failure) acceptance() string {
 	return acceptingLines(f.plan, nil, f.deadline)
 }
 
-// acceptingLines returns the edits that correct or accept the runs of d, and their verdict. If d is nil, it first makes all runs of the plan.
-// It returns "" if a run panics or there is no time: a report stands without them.
+// acceptingLines returns the edits that correct or accept the runs of d, and their verdict. If d is nil, it first makes all runs of the
+// plan. It returns "" if a run panics or there is no time: a report stands without them.
 func acceptingLines(p *assess.Plan, d *assess.Decision, deadline time.Time) (lines string) {
 	ctx, cancel := halfOfTimeLeft(deadline)
 	defer cancel()

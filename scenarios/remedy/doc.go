@@ -6,6 +6,6 @@
 //		edited, err := p.Draft.Parse()
 //	}
 //
-// Each rule reads the order of the file's statements, and restores one that the guide teaches. None adds a sleep, weakens an expectation, or
-// leads away from the cluster on which the file expects to serve. There is no search: a problem gets at most a few proposals.
+// Each rule reads the order of the file's statements, and restores one that the guide teaches. None adds a sleep, weakens an expectation,
+// or leads away from the cluster on which the file expects to serve. There is no search: a problem gets at most a few proposals.
 package remedy

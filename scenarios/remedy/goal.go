@@ -161,7 +161,8 @@ func (s situation) restartMovedProducer() []Proposal {
 		restarted.Client += "-" + write.To.Cluster
 		if !slices.Contains(declared, restarted.Client) {
 			declared = append(declared, restarted.Client)
-			d = d.Insert(s.scenario.Mirrors[0].Line, fmt.Sprintf("client %s %v on %s", restarted.Client, s.client(write.Client).Kind, write.To.Cluster))
+			declaration := fmt.Sprintf("client %s %v on %s", restarted.Client, s.client(write.Client).Kind, write.To.Cluster)
+			d = d.Insert(s.scenario.Mirrors[0].Line, declaration)
 		}
 		d = d.Replace(x.line, spellStep(&restarted))
 	}

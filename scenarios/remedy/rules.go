@@ -62,7 +62,8 @@ func Proposals(d Draft, p problems.Problem) iter.Seq[Proposal] {
 
 // concerns reports whether the problem may be about one of some topics.
 func (s situation) concerns(topics []string) bool {
-	return len(s.Topics) == 0 || slices.ContainsFunc(s.Topics, func(t string) bool { return t == format.AllTopics || slices.Contains(topics, t) })
+	isAmong := func(topic string) bool { return topic == format.AllTopics || slices.Contains(topics, topic) }
+	return len(s.Topics) == 0 || slices.ContainsFunc(s.Topics, isAmong)
 }
 
 // stops returns the last stop up to the problem, and the first one after it. For a problem without a line, that is every stop.

@@ -171,5 +171,6 @@ func (f failover) isDrill() bool {
 	goal, _ := f.goal(f.stop.at)
 	stays := slices.ContainsFunc(f.running(f.from, f.stop.Topics, f.end), func(u use) bool { return u.writes }) ||
 		len(f.uses(f.from, f.stop.Topics, f.stop.at, f.end)) > 0
-	return f.end == len(f.statements) && (goal.On == f.from || goal.On == "" && stays && len(f.uses(f.to, f.stop.Topics, f.begin, f.end)) == 0)
+	isCopyIdle := len(f.uses(f.to, f.stop.Topics, f.begin, f.end)) == 0
+	return f.end == len(f.statements) && (goal.On == f.from || goal.On == "" && stays && isCopyIdle)
 }

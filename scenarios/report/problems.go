@@ -104,8 +104,8 @@ func (r problemReport) others(list []problems.Problem, room *budget) (all string
 	return all
 }
 
-// shown names the findings and limits that the advice does not, even without room for their titles. It gives the first one's workaround
-// if the advice has none.
+// shown names the findings and limits that the advice does not, even without room for their titles. It links the first one's
+// workaround if the advice has none.
 func (r problemReport) shown(room *budget) (told string) {
 	for _, f := range r.findings {
 		told += cmp.Or(room.takePart(indented("finding: "+f.String())), indented("finding: "+f.Label()))
@@ -202,7 +202,7 @@ func urgency(p, first problems.Problem) int {
 	return 0
 }
 
-// aboutFlaw returns the lines on the known flaw behind the first problem, with its workaround.
+// aboutFlaw returns the lines on the known flaw behind the first problem.
 func (r problemReport) aboutFlaw(p problems.Problem) string {
 	switch a := r.advice; {
 	case p.Kind == problems.Warning: // the advice is about a later problem
@@ -213,7 +213,7 @@ func (r problemReport) aboutFlaw(p problems.Problem) string {
 	case len(a.Findings) > 0:
 		return indented(a.String()) + r.workarounds(a.Findings[:1])
 	case p.Finding != "":
-		return indented(a.String()) + indented(findings.Link(p.Finding, r.revision()))
+		return indented(a.String()) + r.workarounds([]string{p.Finding})
 	}
 	return indented(r.advice.String())
 }
@@ -269,7 +269,7 @@ func (r problemReport) place(line int) string {
 	return fmt.Sprintf("%s:%d: ", r.File, line)
 }
 
-// workarounds returns that of each finding, once.
+// workarounds returns that of each finding, once. None was tried with this file, so a default report has only its link.
 func (r problemReport) workarounds(found []string) (told string) {
 	for i, name := range found {
 		w := findings.WorkaroundFor(name, r.revision())
@@ -278,7 +278,7 @@ func (r problemReport) workarounds(found []string) (told string) {
 		case r.Verbose:
 			told += w.String() + "\n"
 		default:
-			told += indented(w.Short())
+			told += indented(findings.Link(name, r.revision()))
 		}
 	}
 	return told

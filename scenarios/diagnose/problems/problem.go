@@ -83,7 +83,7 @@ func (p Problem) Follows(earlier Problem) bool {
 	if p.HasOwnCause {
 		return earlier.HasOwnCause && p.Line == earlier.Line || p.AfterStop > 0 && p.AfterStop == earlier.AfterStop
 	}
-	if p.Kind == Refusal && p.Cause != "" && earlier.Kind != Refusal { // it keeps its own reason
+	if p.Kind == Refusal && p.Cause != "" { // it keeps its own reason
 		return false
 	}
 	if p.Kind == earlier.Kind && p.Cause == "" && slices.Contains(earlier.Faults.Lines, p.Line) {

@@ -121,9 +121,3 @@ func (q *groups) hasMirrored(c id.Cluster, m moment) bool {
 	})
 	return mirrorsInitially || q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, c)) != nil
 }
-
-// takesNoWrites reports whether cluster c takes no write of the partition at m, not even with acks=1.
-func (q *groups) takesNoWrites(c id.Cluster, m moment) bool {
-	change := q.ofPart.Last(m, timeline.ServiceChanged.On(c))
-	return change != nil && change.Accepts == timeline.NoWrites
-}

@@ -9,7 +9,6 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/operands"
 )
 
 // The types of the timeline that every cause is made from.
@@ -153,44 +152,6 @@ func latest(together []*step) *step {
 		return nil
 	}
 	return together[len(together)-1]
-}
-
-// awaitsSameLog reports whether a step between two moments waits until the partition on cluster c equals another log.
-func (q *inquiry) awaitsSameLog(c id.Cluster, from, to moment) bool {
-	here := q.partitionOn(c)
-	covers := func(log format.TP) bool {
-		wholeTopic := log.Topic == format.AllTopics || log.Topic == here.Topic && log.Partition == format.AllPartitions
-		return log == here || wholeTopic && log.Cluster == here.Cluster && log.Node == ""
-	}
-	wait := q.log.Steps.First(from, timeline.Is(func(a *format.Until) bool {
-		if caughtUp, ok := a.Cond.(format.CaughtUp); ok {
-			m := q.scenario.FindMirror(caughtUp.Mirror)
-			return q.steps.HasTopic(caughtUp.Topics) && (m.From == here.Cluster || m.To == here.Cluster)
-		}
-		return slices.ContainsFunc(operands.Parts(a.Cond), func(part any) bool {
-			same, ok := part.(format.SameLog)
-			return ok && (covers(same.A) || covers(same.B))
-		})
-	}))
-	return wait != nil && wait.Order < to.Order
-}
-
-// untilCaughtUp quotes the check that a planned stop needs, without its operands. No sleep can take its place.
-const untilCaughtUp = "`until caught-up`"
-
-// waitBefore quotes the check that makes step s safe, if that is a stop or a pause. For any other step it returns otherwise.
-func waitBefore(s *step, otherwise string) string {
-	if s == nil {
-		return otherwise
-	}
-	halt, ok := s.Do.(*format.Operate)
-	if !ok || halt.Request != format.StopTopics && halt.Request != format.PauseTopics {
-		return otherwise
-	}
-	if len(halt.Topics) == 0 { // it has only a pattern
-		return untilCaughtUp
-	}
-	return "`until " + string(format.CaughtUp{Topics: halt.Topics, Mirror: halt.Mirror, All: halt.All}.AppendText(nil)) + "`"
 }
 
 // partitionOn returns the partition as a step names it on cluster c.

@@ -185,7 +185,7 @@ func (q *processors) oldMember(app string, joined *entry, stop *step) cause {
 	}
 	return blame(q.groups.lastProcess(app, joined.Moment),
 		"this old member of %s on %s was still alive at %v, so no sync had updated its offsets "+
-			"there.%s Have it leave, or add `fault crash %[1]s`.", app, here, stop, survived)
+			"there.%s", app, here, stop, survived)
 }
 
 func (b *builder) causeOfNoResult(q *processors, app string, x ledger.ProcessFault) cause {
@@ -207,11 +207,9 @@ func (b *builder) causeOfNoResult(q *processors, app string, x ledger.ProcessFau
 		c.awaitsStep = true
 		return c
 	case resumed == nil:
-		return blame(nil, "%s never read this partition on %s, where production ends. It needs a `process` step there, at a time when it "+
-			"is up and its topics exist.", app, here)
+		return blame(nil, "%s never read this partition on %s, where production ends.", app, here)
 	case resumed.Code != wire.OK:
-		return blame(started, "%s then stopped on %s with %v. If the production of its outputs is to move there, "+
-			"promote them before it starts, once the logs are equal.", app, here, resumed.Code)
+		return blame(started, "%s then stopped on %s with %v.", app, here, resumed.Code)
 	case gone != nil && gone.Order < resumed.Order:
 		gone = q.originOf(gone, x.Offset)
 		return blame(q.log.During(gone.Moment), "%s deleted the inputs during this step, before %s had processed them.", q.name(gone.Cluster),

@@ -81,6 +81,10 @@ func (q offsetInquiry) explainRereading(resumed *entry) string {
 	}
 	facts := fmt.Sprintf("%s resumed %v at offset %d, but %s offset %d on %s",
 		name, q.partitionOn(q.cluster), resumed.To, verb, commit.To, q.name(commit.Cluster))
+	present := q.groups.lastOffset(q.group, q.cluster, m)
+	if reset := q.resetBehind(present); reset != nil && present.To == resumed.To && present.Order > commit.Order {
+		return fmt.Sprintf("%s; %v had set that offset.", facts, reset)
+	}
 	reason := q.whyNotSynced(commit, q.firstOfMove(consume, commit), resumed)
 	switch {
 	case own != nil && (commit == own || reason == ""):

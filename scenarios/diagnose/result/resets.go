@@ -15,20 +15,30 @@ func (q *inquiry) resetNotes() (notes []string) {
 	if q.timeline == nil {
 		return nil
 	}
-	isReset := func(s *step) bool {
-		return timeline.Is(func(*format.ResetOffset) bool { return true })(s) ||
-			timeline.Is(func(*format.ResetOffsetWithEpoch) bool { return true })(s)
-	}
 	for i := range q.ofPart {
 		stored := &q.ofPart[i]
-		if stored.Kind != timeline.OffsetStored || stored.Origin != record.CommitAdmin {
+		reset := q.resetBehind(stored)
+		if reset == nil {
 			continue
 		}
-		read := offsetInquiry{inquiry: q, group: stored.Group}.lastCommit(stored.Moment)
-		if reset := q.steps.Last(stored.Moment, isReset); reset != nil && read != nil && read.To < stored.To {
+		if read := (offsetInquiry{inquiry: q, group: stored.Group}).lastCommit(stored.Moment); read != nil && read.To < stored.To {
 			notes = append(notes, fmt.Sprintf("Jumped over by %v: %s of %v, after the last commit of %s.", reset,
 				spell.Several(stored.To-read.To, "offset", "offsets"), q.partitionOn(stored.Cluster), q.names.Node(stored.Group)))
 		}
 	}
 	return notes
+}
+
+// resetBehind returns the reset-offset step that has stored a group's offset. It returns nil for any other entry, and for nil.
+func (q *inquiry) resetBehind(stored *entry) *step {
+	if stored == nil || stored.Kind != timeline.OffsetStored || stored.Origin != record.CommitAdmin {
+		return nil
+	}
+	return q.steps.Last(stored.Moment, func(s *step) bool {
+		switch s.Do.(type) {
+		case *format.ResetOffset, *format.ResetOffsetWithEpoch:
+			return true
+		}
+		return false
+	})
 }

@@ -194,7 +194,7 @@ func (t *Table) acceptance(losses []Loss) string {
 	return line
 }
 
-// Advice names the next step for a run whose losses no known flaw explains. It is "" if no loss has a known cause.
+// Advice names the causes of the losses that no known flaw explains. It is "" if no loss has a known cause.
 func Advice(t *Table) string {
 	losses := t.Losses
 	if !allAllowed(losses) {
@@ -210,17 +210,13 @@ func Advice(t *Table) string {
 			steps = append(steps, x.why.String())
 		}
 	}
-	inFlight := slices.DeleteFunc(slices.Clone(losses), func(x Loss) bool { return !x.InFlight })
 	switch {
 	case len(steps) > 0:
 		return "the " + harm + " is caused by " + wording.Few(steps, strings.Clone)
-	case len(inFlight) == 0:
-		return ""
-	case slices.ContainsFunc(inFlight, func(x Loss) bool { return x.Allowance == "" }):
+	case slices.ContainsFunc(losses, func(x Loss) bool { return x.InFlight }):
 		return "the records were in flight, so no step can avoid this loss"
 	}
-	return "the records were in flight, so no step can avoid this loss; accept it with " + t.acceptance(inFlight) +
-		", or with your recovery point objective as the limit"
+	return ""
 }
 
 // UnacceptedCategories returns, in order, the categories of the lost and skipped records that the scenario does not accept.

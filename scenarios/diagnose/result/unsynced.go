@@ -98,7 +98,7 @@ func (u unsyncedOffset) deadline(needs *step, m moment) syncDeadline {
 	return syncDeadline{step: fault, Moment: u.faults.Onset(fault), isFault: true}
 }
 
-// endsDuringWait reports whether a timed fault ends so soon after m that a whole sync still fits into the advised wait.
+// endsDuringWait reports whether a timed fault ends so soon after m that a whole sync still fits into the margin.
 func (u unsyncedOffset) endsDuringWait(fault *step, m moment) bool {
 	return u.faults.Healed(fault, fault.Do.(*format.Fault), moment{Order: m.Order, Time: m.Time + timeline.SyncMargin - timeline.SyncDuration})
 }

@@ -1,7 +1,6 @@
 package warnings
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -9,8 +8,6 @@ import (
 	"mirrorsim/checkers/spell"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
-	"mirrorsim/model/record"
-	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/wording"
@@ -194,20 +191,6 @@ func describeMissed(missed, read int64, topics string) string {
 		return "will miss any further records written to " + topics + " in production"
 	}
 	return fmt.Sprintf("never gets %d of %s", missed, records)
-}
-
-// failoverOf names the cluster on which the production of p ends, and the step that has promoted it, as far as they are known.
-func (g *groups) failoverOf(p id.Partition) (stop, promoted string) {
-	stop, promoted = "the stop", "the promoted cluster"
-	report := g.run.Ledger().LossReport(p)
-	if report.Authority == ledger.NoCluster || len(report.Candidates) > 0 {
-		return stop, promoted
-	}
-	intent := g.run.timeline.Mirrors.IntentOf(topicOn{Cluster: report.Authority, Topic: p.Topic})
-	if intent.Desired == record.WantStopped {
-		stop = cmp.Or(timeline.Cite(intent.AskedBy), stop)
-	}
-	return stop, g.run.Layout().Names.Cluster(report.Authority)
 }
 
 func (g *groups) clusterIsDown(c id.Cluster) bool {

@@ -27,24 +27,6 @@ func (k Counter) AcceptedBy(e format.Expectation, v format.View) func(Breach) bo
 	return func(b Breach) bool { return k.listsInCategory(bound, b) }
 }
 
-// Bounded returns the breaches that a bound which is met now accepts.
-func (k Counter) Bounded(all []format.Expect, v format.View) map[Breach]bool {
-	bounded := map[Breach]bool{}
-	for _, e := range all {
-		bound, ok := e.Do.(format.ReportIs)
-		if !ok || !BoundsRecords(bound) {
-			continue
-		}
-		accepts := k.AcceptedBy(bound, v)
-		for _, report := range k.Reports(format.NoLoss{TP: bound.TP}) {
-			for _, b := range k.breaches(&report) {
-				bounded[b] = bounded[b] || accepts(b)
-			}
-		}
-	}
-	return bounded
-}
-
 // CountsExactly reports whether e is an exact count above 0 that stands for b. A count of lost records also stands for the transactions
 // that the same failover has turned round.
 func (k Counter) CountsExactly(e format.Expectation, b Breach) bool {

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
-	"mirrorsim/faults"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -58,9 +57,4 @@ func HasStep[A format.Act](r Reader, match func(A) bool) bool {
 // ReportCleaning tells the outside view that records may now be removed from a partition.
 func ReportCleaning(r Run, c id.Cluster, p id.Partition, how event.Cleaning, before int64) {
 	r.Sim().Report(r.Layout().Admin[c], typed.LogCleaned{Partition: p, Cleaning: how, Before: before}.Pack())
-}
-
-// HasFault reports whether a fault step other than a heal has begun.
-func HasFault(r Reader) bool {
-	return HasStep(r, func(a *format.Fault) bool { return a.Plan.Fault.Kind != faults.Heal })
 }

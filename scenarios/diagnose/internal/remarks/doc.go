@@ -1,3 +1,3 @@
-// Package remarks gives the warnings of a run their causes and remedies, and writes the notes below its result table. Nothing here
+// Package remarks gives the warnings of a run their causes, and writes the notes below its result table. Nothing here
 // changes a verdict.
 package remarks

@@ -95,8 +95,9 @@ func (o *Observer) ExplainProbe(f runner.Failure) result.Explanation {
 	}
 	tp, layout := f.Partitions[0], o.run.Layout()
 	c, partition := o.run.Partition(tp)
+	inUse := o.producerIDs.inUse[place{Cluster: c, Partition: partition}]
 	for i, client := range layout.Scenario.Clients {
-		if producerID, writes := o.producerIDs.inUse[place{Cluster: c, Partition: partition}][layout.Node[client.Name]]; writes && client.On != tp.Cluster {
+		if producerID, writes := inUse[layout.Node[client.Name]]; writes && client.On != tp.Cluster {
 			return sharedID(&layout.Scenario.Clients[i], producerID, "a new producer", tp.Cluster)
 		}
 	}

@@ -69,11 +69,6 @@ func (s *setbacks) faultsInForce(refused []calls.Refusal) (all []result.FaultsIn
 	return all
 }
 
-// wasUnderAFault reports whether a fault was in force when the step on a line got its first error.
-func (s *setbacks) wasUnderAFault(line int) bool {
-	return slices.ContainsFunc(s.all, func(x setback) bool { return x.step.Line == line && len(x.faults) > 0 })
-}
-
 func describeSetbacks(all []setback) string {
 	var refused, clauses []string
 	for _, x := range all {

@@ -20,9 +20,8 @@ type Requests struct {
 	run     runner.View
 	log     *Log
 	changes []change
-	stops   map[uint32]bool    // the admin operations that stop topics
-	failed  map[uint32]bool    // those that have returned an error
-	written map[TopicOn]uint64 // the event of the latest acknowledged write
+	stops   map[uint32]bool // the admin operations that stop topics
+	failed  map[uint32]bool // those that have returned an error
 
 	creditedAt uint64 // the event of the last of the changes
 }
@@ -52,18 +51,11 @@ func (r *Requests) observe(e *event.Event) {
 		} else if r.stops[x.Op] { // a stop of a stopped topic changes no metadata
 			r.log.Stops = append(r.log.Stops, Entry{Moment: r.log.tick(e.At), Cluster: x.Cluster, Topic: x.Topic})
 		}
-	case event.ProduceReturned:
-		if x := typed.AsProduceReturned(e); x.Code == wire.OK {
-			r.written[TopicOn{x.Cluster, x.Partition.Topic}] = e.Index
-		}
 	}
 	if e.Kind.Group() == event.MetadataEvents {
 		r.credit(e)
 	}
 }
-
-// LastWrite returns the index of the event with the latest acknowledged write to a topic, or 0.
-func (r *Requests) LastWrite(at TopicOn) uint64 { return r.written[at] }
 
 // change records that the controller did what a request asks for.
 type change struct {

@@ -31,9 +31,6 @@ const (
 	SourceLacksIt
 )
 
-// CanBeCopied reports whether a mirror gets the source's records.
-func (s SourceStatus) CanBeCopied() bool { return s == SourceWritable || s == SourceReadable }
-
 // StatusOnSource depends on the source and on the links to it, but not on the health of the standby.
 func (ss *Sources) StatusOnSource(at PartitionOn, source id.Cluster) SourceStatus {
 	pt := ss.run.Ledger().Seek(at.Partition)

@@ -81,14 +81,6 @@ func (ms *Mirrors) LastChange(at PartitionOn) (previous, latest StoredState) {
 	return previous, StoredState{x.State, x.Reason, x.attempts, x.event}
 }
 
-// IsAligning reports whether a partition has yet to finish the truncation that its start has asked for.
-func (ms *Mirrors) IsAligning(at PartitionOn) bool {
-	x := ms.log.Parts[at.Partition].Last(ms.log.End(), func(e *Entry) bool {
-		return StateStored.On(at.Cluster)(e) && e.State != record.Failed
-	})
-	return x != nil && x.State == record.Preparing
-}
-
 // IsRetrying reports whether a mirrored partition has been FAILED since its last successful fetch.
 func (ms *Mirrors) IsRetrying(at PartitionOn) bool { return ms.retrying[at] }
 

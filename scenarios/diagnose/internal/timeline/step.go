@@ -86,14 +86,6 @@ func (s *Step) String() string {
 	return s.Statement().String()
 }
 
-// Ref names a step that the same paragraph has quoted. Unlike "this step", it is unambiguous after a second quotation.
-func (s *Step) Ref() string {
-	if s == nil || s.Line == 0 {
-		return s.String()
-	}
-	return fmt.Sprintf("line %d", s.Line)
-}
-
 // Is matches the steps of type A that meet a condition.
 func Is[A format.Act](match func(A) bool) func(*Step) bool {
 	return func(s *Step) bool {

@@ -28,23 +28,17 @@ type Timeline struct {
 	outcomes   []TopicOutcome        // nil until they are asked for
 }
 
-// Allowances has the losses that the expectations of a run accept. Accepted and Bounded are known when it has ended.
+// Allowances has the losses that the expectations of a run accept. Accepted is known when it has ended.
 type Allowances struct {
 	Accepted map[expect.Breach]bool   // by the scenario's allowances
-	Bounded  map[expect.Breach]bool   // by the bounds that the run has met
 	Expected map[expect.Identity]bool // by the exact counts that the run has met
-}
-
-// Allow reports whether an allowance, a bound or an exact count accepts b.
-func (a Allowances) Allow(b expect.Breach) bool {
-	return a.Accepted[b] || a.Bounded[b] || a.Expected[b.Identity()]
 }
 
 // New returns the timeline of a run that has not booted yet.
 func New(v runner.View) *Timeline {
 	log := &Log{Topics: map[id.Topic]List[Entry]{}, Parts: map[id.Partition]List[Entry]{}}
 	t := &Timeline{Run: v, Log: log, Allowances: Allowances{Expected: map[expect.Identity]bool{}}}
-	t.Requests = &Requests{run: v, log: log, stops: map[uint32]bool{}, failed: map[uint32]bool{}, written: map[TopicOn]uint64{}}
+	t.Requests = &Requests{run: v, log: log, stops: map[uint32]bool{}, failed: map[uint32]bool{}}
 	t.Faults = &Faults{run: v}
 	t.Sources = &Sources{v, t.Faults}
 	t.Mirrors = &Mirrors{run: v, log: log, requests: t.Requests, retrying: map[PartitionOn]bool{}, syncs: map[clusterMirror][]id.Duration{},
@@ -102,12 +96,12 @@ func (t *Timeline) Step(note runner.Note) {
 	}
 }
 
-// End notes when the run has ended, which can be long after its last event, and which losses its allowances and its bounds accept.
+// End notes when the run has ended, which can be long after its last event, and which losses its allowances accept.
 func (t *Timeline) End() {
 	v, expectations := t.Run, t.Run.Layout().Scenario.Expect
 	t.Service.measureAll(v.Ledger())
 	t.Log.tick(v.World().Now())
-	t.Allowances.Accepted, t.Allowances.Bounded = v.Losses().Accepted(expectations), v.Losses().Bounded(expectations, v.Checked())
+	t.Allowances.Accepted = v.Losses().Accepted(expectations)
 }
 
 // Unstopped returns the topics that a stop by pattern has left in its mirror, and that nothing has stopped since.
