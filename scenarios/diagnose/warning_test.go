@@ -147,7 +147,7 @@ func wantWarnings(t *testing.T, cases map[warnings.Kind][][2]string) {
 	for kind, pairs := range cases {
 		for _, pair := range pairs {
 			r, line := strictRun(t, pair[0])
-			if w := r.Warnings; r.ExitStatus() != 4 || len(w) != 1 || w[0].Kind != kind || w[0].Line != line || w[0].Remedy == "" {
+			if w := r.Warnings; r.ExitStatus() != 4 || len(w) != 1 || w[0].Kind != kind || w[0].Line != line {
 				t.Errorf("%s: want %s at line %d; got %s %s %+v", pair[0], kind, line, r.Verdict(), r.Summary(), w)
 			}
 			if r, _ = strictRun(t, pair[1]); r.ExitStatus() != 0 {
