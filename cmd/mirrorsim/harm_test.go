@@ -17,7 +17,7 @@ func TestAHazardsVerdictAgreesWithTheResultTable(t *testing.T) {
 	} {
 		page := filepath.Join(t.TempDir(), "run.html")
 		wantText(t, "run --seeds 0 --report "+page+" "+resultInputs+harmInputs+name+".scn", 1,
-			"no user was affected|violated: only a hazard", "violated: a hazard; "+harm+"; ")
+			"no user was affected|: only a hazard", "Default schedule: a hazard; "+harm+" violated: ")
 		if !strings.Contains(contentOf(t, page), "This run also has "+harm+".") {
 			t.Errorf("%s: the HTML report does not state %q", name, harm)
 		}

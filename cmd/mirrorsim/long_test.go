@@ -31,7 +31,7 @@ func TestLongWaitsAreSkipped(t *testing.T) {
 		"sync-every-ten-minutes":         "1d23h",
 		"two-brokers-down-overnight":     "15h",
 	} {
-		wantText(t, "run --quiet --seeds 0 "+longInputs+name+".scn", 0, "slow", "holds: .* of which "+skipped+`\w* was idle`)
+		wantText(t, "run --quiet --verbose --seeds 0 "+longInputs+name+".scn", 0, "slow", "holds: .* of which "+skipped+`\w* was idle`)
 	}
 }
 
@@ -42,7 +42,7 @@ func TestManyGroupsGetAVerdict(t *testing.T) {
 
 func TestAMonthWithTwoBrokersDownOutlastsRetention(t *testing.T) {
 	text := strings.Replace(contentOf(t, longInputs+"two-brokers-down-overnight.scn"), "wait 16h", "wait 30d", 1)
-	wantText(t, "run --quiet "+runbookFile(t, text), 1, "slow", "the records expired on east", `of which 29d23h\w* was idle`)
+	wantText(t, "run --quiet --verbose "+runbookFile(t, text), 1, "slow", "the records expired on east", `of which 29d23h\w* was idle`)
 }
 
 func TestALargeRunbookStaysForAMonth(t *testing.T) {
@@ -124,15 +124,32 @@ func interruptedAt(t *testing.T, text string, args ...string) (code int, out, di
 	return code, o.got.String(), d.got.String()
 }
 
-// The page is written between the run and the search for its finding.
+// interruptOnceWritten is a context that acts like Ctrl-C as soon as a file exists.
+type interruptOnceWritten struct {
+	context.Context
+	cancel context.CancelFunc
+	path   string
+}
+
+func (c interruptOnceWritten) Err() error {
+	if _, err := os.Stat(c.path); err == nil {
+		c.cancel()
+	}
+	return c.Context.Err()
+}
+
+// The history is written between the run and the search for its finding.
 func TestAnInterruptedSearchForTheFindingIsInconclusive(t *testing.T) {
-	page := filepath.Join(t.TempDir(), "run.html")
-	code, out, diag := interruptedAt(t, "Wrote", "run", "abort-that-failed", "--protocol", "aligned", "--allow-known", "--json",
-		"--report", page)
+	history := filepath.Join(t.TempDir(), "run.jsonl")
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	var out, diag bytes.Buffer
+	args := []string{"run", "abort-that-failed", "--protocol", "aligned", "--allow-known", "--json", "--history", history}
+	code := execute(interruptOnceWritten{ctx, cancel, history}, args, &out, &diag)
 	var rep report.Run
-	if err := json.Unmarshal([]byte(out), &rep); err != nil || code != exitUnknown || rep.Verdict != "unknown" ||
-		!strings.Contains(diag, "interrupted") {
-		t.Errorf("exit %d, %v\n%s%s", code, err, out, diag)
+	if err := json.Unmarshal(out.Bytes(), &rep); err != nil || code != exitUnknown || rep.Verdict != "unknown" ||
+		!strings.Contains(diag.String(), "interrupted while looking for the known findings") {
+		t.Errorf("exit %d, %v\n%s%s", code, err, &out, &diag)
 	}
 }
 

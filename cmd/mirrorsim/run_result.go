@@ -131,7 +131,7 @@ func (f *runFlags) printText(out, diag io.Writer, j *judgedSource) {
 	}
 	next := j.printer.OtherRuns(j.decision, j.Run, j.findings) + j.accepting.String() + f.nextSteps(j, leadsWithProblems && j.printer.Brief)
 	j.printer.MaxLines -= strings.Count(preface+next, "\n")
-	body, counts := j.printer.Parts(r, j.advice)
+	body, harm, counts := j.printer.Parts(r, j.advice)
 	fmt.Fprint(out, preface)
 	f.warn(out, diag, j)
 	fmt.Fprint(out, body, next)
@@ -139,7 +139,7 @@ func (f *runFlags) printText(out, diag io.Writer, j *judgedSource) {
 		fmt.Fprintf(diag, "mirrorsim: note: this is %s, the default scenario, on the schedule of seed %d. "+
 			"To repeat a sweep's seed, add that sweep's --faults LEVEL.\n", j.name, *j.Seed)
 	}
-	fmt.Fprintln(out, f.ending(j, counts))
+	fmt.Fprintln(out, f.ending(j, harm, counts))
 }
 
 // warn prints the warnings, unless the described run has failed. Those of a runbook decide its verdict, so they are part of its report.
@@ -187,17 +187,23 @@ func (f *runFlags) nextSteps(j *judgedSource, isMistake bool) (text string) {
 	return text + "Add --report run.html for an interactive timeline, or --verbose for every event and property.\n"
 }
 
-// ending returns the counts of the described run, and the verdict on the last line.
-func (f *runFlags) ending(j *judgedSource, counts string) string {
+// ending returns the counts of the described run, and the verdict on the last line. A runbook has its counts only with --verbose.
+func (f *runFlags) ending(j *judgedSource, harm, counts string) string {
 	tally := j.decision.Tally()
-	findings := knownLines(tally.Findings)
-	text := j.verdictWord(tally) + ": " + counts
+	findings, word := knownLines(tally.Findings), j.verdictWord(tally)
+	text := word + ": " + counts
+	omitsCounts := j.isRunbook() && !f.verbose && word == tally.Word() // the verdict on all runs never says "not promised"
+	if omitsCounts {
+		counts = harm
+	}
 	if tally.AllowKnown && j.plan.Fails(j.Run) {
 		findings += report.WhyNew(j.Run, j.testsItsSteps())
 	}
-	if j.decision.Runs > 1 || tally.AllowKnown {
-		text = wording.Capitalized(j.schedule()) + ": " + counts + "\n" + seedNotice(&j.plan, j.decision.First) + findings +
-			report.Verdict(j.decision)
+	if j.decision.Runs > 1 || tally.AllowKnown || omitsCounts {
+		text = seedNotice(&j.plan, j.decision.First) + findings + report.Verdict(j.decision)
+		if counts != "" {
+			text = wording.Capitalized(j.schedule()) + ": " + counts + "\n" + text
+		}
 	}
 	if clause := exemption(&j.plan); clause != "" && f.replayFrom == "" {
 		text += "; " + clause

@@ -108,7 +108,7 @@ func (s *screen) write() {
 	}
 	caveats := caveatsOf(s.verdicts)
 	if !s.verbose {
-		caveats.NotExercised, caveats.NotJudged = nil, nil // the verdict line counts the former
+		caveats.NotExercised, caveats.NotJudged = nil, nil // they are for --verbose
 	}
 	if len(s.violations)+len(s.failures) > 0 {
 		caveats = &diagnose.Caveats{NotJudged: caveats.NotJudged}
@@ -316,10 +316,18 @@ func (o *outcome) counts() string {
 	if o.warnings > 0 {
 		parts = append(parts, spell.Several(o.warnings, "warning", "warnings"))
 	}
-	if count[property.Violated] > 0 {
-		parts[0] = o.harm().String() + "; " + parts[0]
+	if harm := o.violationHarm(); harm != "" {
+		parts[0] = harm + "; " + parts[0]
 	}
 	return fmt.Sprintf("%s (%s)", strings.Join(parts, ", "), o.totals)
+}
+
+// violationHarm returns the harm of a run that violates a property, and "" for any other run.
+func (o *outcome) violationHarm() string {
+	if !runner.AnyIs(o.verdicts, property.Violated) {
+		return ""
+	}
+	return o.harm().String()
 }
 
 func (o *outcome) harm() result.RunHarm { return scene.Harm(o.verdicts, o.failures, o.table) }

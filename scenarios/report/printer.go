@@ -55,11 +55,12 @@ func (p *Printer) Text(r *diagnose.Diagnosis) string {
 	return p.outcomeOf(r, nil).text(p.Verbose, p.MaxLines)
 }
 
-// Parts is like Text for a caller that has its own verdict. counts is what the last line has after that word.
+// Parts is like Text for a caller that has its own verdict. counts is what the last line has after that word, and harm is the
+// beginning of counts, or "" if no property is violated.
 // Unless advice is nil, the summary begins with the run's [Printer.Problems].
-func (p *Printer) Parts(r *diagnose.Diagnosis, advice *explain.Verdict) (body, counts string) {
+func (p *Printer) Parts(r *diagnose.Diagnosis, advice *explain.Verdict) (body, harm, counts string) {
 	o := p.outcomeOf(r, advice)
-	return o.body(p.Verbose, p.MaxLines), o.counts()
+	return o.body(p.Verbose, p.MaxLines), o.violationHarm(), o.counts()
 }
 
 func (p *Printer) outcomeOf(r *diagnose.Diagnosis, advice *explain.Verdict) *outcome {
