@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -72,13 +73,18 @@ func TestOutputsDescribeTheFirstRunThatDoesNotPass(t *testing.T) {
 		if got.Hash != want.Hash || got.Reproduce != want.Reproduce || got.Runs != 22 || !got.Runbook {
 			t.Errorf("%s: got %+v, want the run of %+v", file, got, want)
 		}
-		for _, name := range []string{"/page", "/history", "/recording"} {
+		for _, name := range []string{"/history", "/recording"} {
 			if contentOf(t, all+name) != contentOf(t, one+name) {
 				t.Errorf("%s: %s is not that of %s", file, name, c.run)
 			}
 		}
-		if !strings.Contains(contentOf(t, all+"/page"), `">`+c.word+"</span></h1>") {
-			t.Errorf("%s: the verdict of the page is not %q", file, c.word)
+		const result = "<h2>Result" // a page is about all runs before this heading, and about one run after it
+		summary, described, found := strings.Cut(contentOf(t, all+"/page"), result)
+		if !found || !strings.HasSuffix(contentOf(t, one+"/page"), result+described) {
+			t.Errorf("%s: the page does not show the run of %s", file, c.run)
+		}
+		if !regexp.MustCompile(`(?s)">` + c.word + `</span></h1>.*id="verdict">` + c.word + `: (\d+ of )?22 runs`).MatchString(summary) {
+			t.Errorf("%s: the verdict of the page is not %q for 22 runs", file, c.word)
 		}
 		if replayed := outcomeOf(t, "run --replay "+all+"/recording", c.exit); replayed.Hash != got.Hash || !replayed.Replay.Same {
 			t.Errorf("%s: the replay is another run: %+v", file, replayed)

@@ -64,16 +64,16 @@ consume r B/t-0
 `
 
 func TestReportsOfARunThatIsNotAsExpected(t *testing.T) {
-	const allClear = "No record was lost"
+	const allClear, unmet, unfinished = "No record was lost", "is not met", "timed out"
 	for tail, label := range map[string]string{
-		"expect state B/t=PAUSED\n":                          "Unmet expectation",
-		"until state B/t=PAUSED within 5s\n":                 "Unfinished step",
-		"until state B/t=PAUSED within 5s\nexpect no-loss\n": "Unfinished step",
+		"expect state B/t=PAUSED\n":                          unmet,
+		"until state B/t=PAUSED within 5s\n":                 unfinished,
+		"until state B/t=PAUSED within 5s\nexpect no-loss\n": unfinished,
 	} {
 		page := filepath.Join(t.TempDir(), "run.html")
 		_, out, _ := command("run", runbookFile(t, smallRunbook+tail), "--report", page)
-		html, finished := contentOf(t, page), label == "Unmet expectation"
-		if !strings.Contains(html, `class="verdict not-as-expected">not as expected<`) || !strings.Contains(html, "<strong>"+label+"<") {
+		html, finished := contentOf(t, page), label == unmet
+		if !strings.Contains(html, `class="verdict not-as-expected">not as expected<`) || !strings.Contains(html, "` "+label) {
 			t.Errorf("%q: the page lacks the badge or the label %q", tail, label)
 		}
 		if strings.Contains(out, allClear) && !finished || strings.Contains(html, allClear) != finished {

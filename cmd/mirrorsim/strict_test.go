@@ -66,7 +66,7 @@ func TestWarningsInPagesAndReplays(t *testing.T) {
 	page, recording := t.TempDir()+"/run.html", t.TempDir()+"/run.rec"
 	outputs := " --strict --report " + page + " --record " + recording
 	wantOutput(t, "run "+strictInput(t, "refused-failover")+outputs, 4)
-	if html := contentOf(t, page); !strings.Contains(html, "Warning: line 15") || !strings.Contains(html, "verdict unknown") {
+	if html := contentOf(t, page); !strings.Contains(html, ":15: warning") || !strings.Contains(html, "verdict unknown") {
 		t.Error("the page has no warning, or another verdict")
 	}
 	line := slices.Index(strings.Split(contentOf(t, recording), "\n"), "stop t in m") + 1
@@ -74,7 +74,7 @@ func TestWarningsInPagesAndReplays(t *testing.T) {
 
 	wantOutput(t, "run F9-refused --seed 7"+outputs, 0)
 	wantOutput(t, "run --strict --replay "+recording, 0)
-	if strings.Contains(contentOf(t, page), "Warning:") {
+	if html := contentOf(t, page); strings.Contains(html, "<h2>Warnings") || strings.Contains(html, ": warning") {
 		t.Error("the page of a clean run has a warning")
 	}
 }
