@@ -37,9 +37,6 @@ func Standby(run Run, e format.Standby) error {
 	if err := pass(run, func() []test { return takesTransactions(run, e.On) }); err != nil {
 		return err
 	}
-	if err := pass(run, func() []test { return takesTransactions(run, e.On) }); err != nil {
-		return err
-	}
 	return takeOver(run, copies)
 }
 
