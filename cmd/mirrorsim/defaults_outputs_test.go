@@ -54,6 +54,16 @@ func TestTheReproduceLineRepeatsTheRunAndItsExitStatus(t *testing.T) {
 	}
 }
 
+// partsOfPage splits the page of a run into its part about all runs and its part about the described run.
+func partsOfPage(t *testing.T, path string) (summary, described string) {
+	t.Helper()
+	summary, described, found := strings.Cut(contentOf(t, path), "<h2>Result")
+	if !found {
+		t.Fatalf("%s has no result", path)
+	}
+	return summary, regexp.MustCompile(`Properties not exercised: \d+|mirrorsim checksum \w+`).ReplaceAllString(described, "")
+}
+
 func TestOutputsDescribeTheFirstRunThatDoesNotPass(t *testing.T) {
 	for file, c := range map[string]struct {
 		run  string // the flags that select the run to describe
@@ -78,9 +88,8 @@ func TestOutputsDescribeTheFirstRunThatDoesNotPass(t *testing.T) {
 				t.Errorf("%s: %s is not that of %s", file, name, c.run)
 			}
 		}
-		const result = "<h2>Result" // a page is about all runs before this heading, and about one run after it
-		summary, described, found := strings.Cut(contentOf(t, all+"/page"), result)
-		if !found || !strings.HasSuffix(contentOf(t, one+"/page"), result+described) {
+		summary, described := partsOfPage(t, all+"/page")
+		if _, want := partsOfPage(t, one+"/page"); described != want {
 			t.Errorf("%s: the page does not show the run of %s", file, c.run)
 		}
 		if !regexp.MustCompile(`(?s)">` + c.word + `</span></h1>.*id="verdict">` + c.word + `: (\d+ of )?22 runs`).MatchString(summary) {

@@ -4,11 +4,14 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/spf13/cobra"
 
 	"mirrorsim/scenarios/report"
 )
@@ -144,12 +147,16 @@ func TestAnInterruptedSearchForTheFindingIsInconclusive(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	var out, diag bytes.Buffer
-	args := []string{"run", "abort-that-failed", "--protocol", "aligned", "--allow-known", "--json", "--history", history}
-	code := execute(interruptOnceWritten{ctx, cancel, history}, args, &out, &diag)
+	f, c := &runFlags{json: new(true), historyTo: history}, &cobra.Command{}
+	f.what.add(c)
+	f.what.policy.add(c)
+	noError(t, c.ParseFlags([]string{"--protocol", "aligned", "--allow-known"}))
+	f.what.name = "abort-that-failed"
+	ended := f.run(interruptOnceWritten{ctx, cancel, history}, &out, &diag) // execute would wrap the context, and never call its Err
 	var rep report.Run
-	if err := json.Unmarshal(out.Bytes(), &rep); err != nil || code != exitUnknown || rep.Verdict != "unknown" ||
+	if err := json.Unmarshal(out.Bytes(), &rep); err != nil || !errors.Is(ended, status(exitUnknown)) || rep.Verdict != "unknown" ||
 		!strings.Contains(diag.String(), "interrupted while looking for the known findings") {
-		t.Errorf("exit %d, %v\n%s%s", code, err, &out, &diag)
+		t.Errorf("%v, %v\n%s%s", ended, err, &out, &diag)
 	}
 }
 

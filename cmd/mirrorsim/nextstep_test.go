@@ -73,7 +73,7 @@ func TestReportsOfARunThatIsNotAsExpected(t *testing.T) {
 		page := filepath.Join(t.TempDir(), "run.html")
 		_, out, _ := command("run", runbookFile(t, smallRunbook+tail), "--report", page)
 		html, finished := contentOf(t, page), label == unmet
-		if !strings.Contains(html, `class="verdict not-as-expected">not as expected<`) || !strings.Contains(html, "` "+label) {
+		if !strings.Contains(html, `class="verdict not-as-expected">not as expected<`) || !strings.Contains(oneLine(html), "` "+label) {
 			t.Errorf("%q: the page lacks the badge or the label %q", tail, label)
 		}
 		if strings.Contains(out, allClear) && !finished || strings.Contains(html, allClear) != finished {

@@ -168,8 +168,15 @@ func TestTheReportShowsAWorkaroundUnderAligned(t *testing.T) {
 	sweeps(t)
 	for revision, want := range map[string]bool{"aligned": true, "start-stop": false} {
 		page := filepath.Join(t.TempDir(), "run.html")
-		wantText(t, "run --seeds 0 --protocol "+revision+" --report "+page+" "+shippedWorkarounds+"older-position.scn", 1, "")
-		html := contentOf(t, page)
+		run := "run --seeds 0 --protocol " + revision + " --report " + page + " "
+		wantText(t, run+shippedWorkarounds+"older-position.scn", 1, "")
+		html := oneLine(contentOf(t, page))
+		if strings.Contains(html, "Workaround: Suspend mirroring with `pause`") != want || !strings.Contains(html, "known flaw ") {
+			t.Errorf("%s: the runbook's page must name the flaw, and show the workaround: %t", revision, want)
+		}
+
+		wantText(t, run+"older-position", 1, "")
+		html = contentOf(t, page)
 		shown := strings.Contains(html, "(tested on the July 2026 prototype): Suspend mirroring with <code>pause</code>")
 		if shown != want || !strings.Contains(html, "Known finding") {
 			t.Errorf("%s: the page shows the workaround: %t", revision, shown)
