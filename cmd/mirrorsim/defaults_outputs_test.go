@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -53,6 +54,16 @@ func TestTheReproduceLineRepeatsTheRunAndItsExitStatus(t *testing.T) {
 	}
 }
 
+// partsOfPage splits the page of a run into its part about all runs and its part about the described run.
+func partsOfPage(t *testing.T, path string) (summary, described string) {
+	t.Helper()
+	summary, described, found := strings.Cut(contentOf(t, path), "<h2>Result")
+	if !found {
+		t.Fatalf("%s has no result", path)
+	}
+	return summary, regexp.MustCompile(`Properties not exercised: \d+|mirrorsim checksum \w+`).ReplaceAllString(described, "")
+}
+
 func TestOutputsDescribeTheFirstRunThatDoesNotPass(t *testing.T) {
 	for file, c := range map[string]struct {
 		run  string // the flags that select the run to describe
@@ -72,13 +83,17 @@ func TestOutputsDescribeTheFirstRunThatDoesNotPass(t *testing.T) {
 		if got.Hash != want.Hash || got.Reproduce != want.Reproduce || got.Runs != 22 || !got.Runbook {
 			t.Errorf("%s: got %+v, want the run of %+v", file, got, want)
 		}
-		for _, name := range []string{"/page", "/history", "/recording"} {
+		for _, name := range []string{"/history", "/recording"} {
 			if contentOf(t, all+name) != contentOf(t, one+name) {
 				t.Errorf("%s: %s is not that of %s", file, name, c.run)
 			}
 		}
-		if !strings.Contains(contentOf(t, all+"/page"), `">`+c.word+"</span></h1>") {
-			t.Errorf("%s: the verdict of the page is not %q", file, c.word)
+		summary, described := partsOfPage(t, all+"/page")
+		if _, want := partsOfPage(t, one+"/page"); described != want {
+			t.Errorf("%s: the page does not show the run of %s", file, c.run)
+		}
+		if !regexp.MustCompile(`(?s)">` + c.word + `</span></h1>.*id="verdict">` + c.word + `: (\d+ of )?22 runs`).MatchString(summary) {
+			t.Errorf("%s: the verdict of the page is not %q for 22 runs", file, c.word)
 		}
 		if replayed := outcomeOf(t, "run --replay "+all+"/recording", c.exit); replayed.Hash != got.Hash || !replayed.Replay.Same {
 			t.Errorf("%s: the replay is another run: %+v", file, replayed)
