@@ -186,12 +186,12 @@ func (r *Execution) advance() {
 		r.At.await(r.At.Next+1, r.World.Now())
 		r.holdForStep()
 		if r.At.step().Step.When.Kind == format.After { // a delay is a wait, with a round at each end
-			r.writeBetweenSteps(true)
+			r.writeBetweenSteps(everyTopic, true)
 		}
 		return
 	}
 	r.setBacklog(nil)
-	r.writeBetweenSteps(true)
+	r.writeBetweenSteps(everyTopic, true)
 	r.settle()
 	r.settleReaders()
 	r.settleProcessors()

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/clock"
 	"mirrorsim/scenarios/internal/layout"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/internal/strike"
 	"mirrorsim/scenarios/internal/traffic"
 )
@@ -18,12 +19,23 @@ const roundLimit = id.Second
 // mostRounds is how many rounds can precede a step.
 const mostRounds = 3
 
-// startRound has the running producers write a round, and returns those that do. One that still waits for an earlier write adds nothing.
-func (r *Execution) startRound(commit bool) (idle []traffic.Producer) {
+// everyTopic selects all topics for a round.
+var everyTopic = []string{format.AllTopics}
+
+// startRound has the running producers of some topics write a round, and returns those that do. One that still waits for an earlier write
+// adds nothing.
+func (r *Execution) startRound(topics []string, commit bool) (idle []traffic.Producer) {
 	if len(r.watch().running.Running()) == 0 || r.InLivenessPhase() {
 		return nil
 	}
-	idle = slices.DeleteFunc(slices.Clone(r.watch().running.Running()), r.isBusy)
+	for _, x := range r.watch().running.Running() {
+		if !slices.Contains(topics, format.AllTopics) {
+			x.Topics = lists.Filter(x.Topics, func(topic string) bool { return slices.Contains(topics, topic) })
+		}
+		if len(x.Topics) > 0 && !r.isBusy(x) {
+			idle = append(idle, x)
+		}
+	}
 	r.beforeChange()
 	for i, x := range idle {
 		sameClient := func(y traffic.Producer) bool { return y.Client == x.Client && y.Cluster == x.Cluster }
@@ -35,8 +47,8 @@ func (r *Execution) startRound(commit bool) (idle []traffic.Producer) {
 func (r *Execution) isBusy(x traffic.Producer) bool { return r.watch().calls.Busy(x.Client) }
 
 // writeBetweenSteps starts a round, and waits for it.
-func (r *Execution) writeBetweenSteps(commit bool) {
-	writing := r.startRound(commit)
+func (r *Execution) writeBetweenSteps(topics []string, commit bool) {
+	writing := r.startRound(topics, commit)
 	for limit := r.World.Now() + roundLimit; slices.ContainsFunc(writing, r.isBusy) && !r.budget.spent(); {
 		if !r.elapseSkippingPolls(limit, clock.Never, shortTrip) {
 			return
@@ -48,15 +60,56 @@ func (r *Execution) writeBetweenSteps(commit bool) {
 // round, so the second is seldom mirrored yet, and in the slow run never.
 // The third leaves a transaction open.
 func (r *Execution) writeBefore(step *format.Step) {
-	r.writeBetweenSteps(true)
+	r.writeBetweenSteps(r.topicsDue(step), true)
 	if strikes(step) {
 		r.holdBeforeFault(step, r.At.Next)
-		r.writeBetweenSteps(true)
-		r.writeBetweenSteps(false)
+		r.writeBetweenSteps(everyTopic, true)
+		r.writeBetweenSteps(everyTopic, false)
 	}
 	if step.IsBackgroundFault() && beginsFault(step) && !r.view().Injected(step) && layout.HasStep(r.view(), (*format.Produce).KeepsRunning) {
 		r.writeBeforeDelayed(step)
 	}
+}
+
+// topicsDue returns the topics of the round before a step. Within a list of steps that only use or close clients, those are the step's
+// own. Every topic still has a round at both ends of the list, and the cost does not grow with clients times partitions.
+func (r *Execution) topicsDue(step *format.Step) []string {
+	if len(r.watch().running.Running()) == 0 {
+		return nil
+	}
+	previous, own := r.At.Steps[r.At.Next-1].Step, r.clientTopics(step.Do)
+	if own == nil || step.When.Kind != format.Then || previous == nil || r.clientTopics(previous.Do) == nil {
+		return everyTopic
+	}
+	return own
+}
+
+// clientTopics returns the topics that an act has a client use or leave, or nil for any other act.
+func (r *Execution) clientTopics(act format.Act) (topics []string) {
+	leave, ok := act.(*format.Leave)
+	if !ok {
+		_, topics = usedBy(act)
+		return topics
+	}
+	for _, earlier := range r.At.Steps[1:r.At.Next] {
+		if client, used := usedBy(earlier.Step.Do); client == leave.Client {
+			topics = append(topics, used...)
+		}
+	}
+	return topics
+}
+
+// usedBy returns the client that an act has write or read, and the topics. Both are empty for any other act.
+func usedBy(act format.Act) (client string, topics []string) {
+	switch a := act.(type) {
+	case *format.Produce:
+		return a.Client, []string{a.To.Topic}
+	case *format.Consume:
+		return a.Client, []string{a.From.Topic}
+	case *format.Process:
+		return a.Client, append([]string{a.From.Topic}, a.To...)
+	}
+	return "", nil
 }
 
 // writeBeforeDelayed puts the last two rounds of writeBefore on the agenda, for a fault that strikes while other steps run.
@@ -68,9 +121,9 @@ func (r *Execution) writeBeforeDelayed(step *format.Step) {
 	}
 	around(-roundLimit, func(r *Execution) {
 		r.holdBeforeFault(step, place)
-		r.startRound(true)
+		r.startRound(everyTopic, true)
 	})
-	around(-roundLimit/2, func(r *Execution) { r.startRound(false) })
+	around(-roundLimit/2, func(r *Execution) { r.startRound(everyTopic, false) })
 	around(roundLimit, (*Execution).releaseAfterFault)
 }
 
