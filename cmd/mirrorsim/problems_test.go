@@ -2,10 +2,12 @@ package main
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -68,39 +70,48 @@ func TestReportLayoutOfFailingRunbooks(t *testing.T) {
 	}
 }
 
-func TestEveryFailingRunbookHasAShortReport(t *testing.T) {
-	sweeps(t)
+// storedRunbooks returns the files of the runbooks in testdata, by the name of a subtest.
+func storedRunbooks(t *testing.T) map[string]string {
+	t.Helper()
 	top, _ := filepath.Glob("testdata/*/*.scn") // the patterns are valid
 	nested, _ := filepath.Glob("testdata/*/*/*.scn")
-	files := map[string]string{} // by the name of the subtest
+	files := map[string]string{}
 	for _, file := range append(top, nested...) {
-		files[file] = file
+		if filepath.Base(file) != "generated.scn" && filepath.Base(filepath.Dir(file)) != "long" { // a sweep has stored the former
+			files[file] = file
+		}
 	}
 	for _, root := range []string{shortTranscripts, longTranscripts} {
 		for name, runbook := range transcriptRunbooks(t, root) {
 			files[root+name] = runbookFile(t, runbook)
 		}
 	}
-	failing := 0
-	for name, file := range files {
-		if s, err := load(file); err != nil || len(s.Wrong) > 0 || s.Finding != nil || filepath.Base(filepath.Dir(file)) == "long" {
-			continue
+	maps.DeleteFunc(files, func(_, file string) bool {
+		s, err := load(file)
+		return err != nil || len(s.Wrong) > 0 || s.Finding != nil
+	})
+	return files
+}
+
+func TestEveryFailingRunbookHasAShortReportWhoseEditsWork(t *testing.T) {
+	sweeps(t)
+	var failing, pasted atomic.Int32
+	t.Cleanup(func() {
+		if t.Logf("%d runbooks fail, with %d offers", failing.Load(), pasted.Load()); failing.Load() < 100 || pasted.Load() < 100 {
+			t.Error("want at least 100 of each")
 		}
-		if filepath.Base(file) == "generated.scn" { // a stored output of a sweep, and no runbook
-			continue
-		}
-		if code, _, _ := command("run", "--seeds", "0", "--json", file); code != 1 {
-			continue
-		}
-		failing++
+	})
+	for name, file := range storedRunbooks(t) {
 		t.Run(name, func(t *testing.T) {
-			for _, line := range [][]string{{"run"}, {"scenarios", "verify"}} {
-				_, out, _ := command(append(line, "--seeds", "0", file)...)
+			t.Parallel()
+			code, out, _ := command("run", "--seeds", "0", file)
+			pasted.Add(checkOffers(t, file, out, "0"))
+			if code == 1 {
+				failing.Add(1)
+				noError(t, checkConcise(file, out))
+				_, out, _ = command("scenarios", "verify", "--seeds", "0", file)
 				noError(t, checkConcise(file, out))
 			}
 		})
-	}
-	if failing < 100 {
-		t.Errorf("only %d runbooks fail", failing)
 	}
 }

@@ -131,6 +131,7 @@ func (f *runFlags) printText(out, diag io.Writer, j *judgedSource) {
 	}
 	next := j.printer.OtherRuns(j.decision, j.Run, j.findings) + j.offers.text() + f.nextSteps(j, leadsWithProblems && j.printer.Brief)
 	j.printer.MaxLines -= strings.Count(preface+next, "\n")
+	j.printer.Sequel = next
 	body, harm, counts := j.printer.Parts(r, j.advice)
 	fmt.Fprint(out, preface)
 	f.warn(out, diag, j)

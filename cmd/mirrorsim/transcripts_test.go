@@ -44,6 +44,7 @@ func runTranscripts(t *testing.T, root string) {
 			testscript.Run(t, testscript.Params{
 				Dir:                dir,
 				UpdateScripts:      *update,
+				ContinueOnError:    *update, // so that one update shows every false assertion
 				RequireUniqueNames: true,
 				Setup: func(env *testscript.Env) error {
 					env.Setenv("REPO", repository)

@@ -30,7 +30,8 @@ type Decision struct {
 	Caveats diagnose.Caveats
 
 	described *Run
-	slow      *Run // without its result; nil unless there was a slow run
+	slow      *Run   // without its result; nil unless there was a slow run
+	tried     []*Run // all runs of an edited runbook; nil for any other
 	tally     Tally
 	outcomes  []*outcome
 }

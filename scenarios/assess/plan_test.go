@@ -124,8 +124,8 @@ func TestADecisionKeepsOnlyTheFirstRunOfAFailure(t *testing.T) {
 func TestAcceptingLinesAreTriedOnceForRunsThatFailAlike(t *testing.T) {
 	p := planOf(t, lossy, 1)
 	d := p.Judge(runsOf(t, p)...)
-	if lines := p.Accept(t.Context(), d); lines == nil || lines.Runs != 1 {
-		t.Errorf("got %+v, want lines that were tried in one run", lines)
+	if lines := p.Accept(t.Context(), d); lines == nil || lines.Runs != 2 {
+		t.Errorf("got %+v, want lines that were tried in one of them, and in the slow run", lines)
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 
 	"github.com/dustin/go-humanize/english"
 
@@ -27,11 +28,13 @@ const (
 type Remedy struct {
 	Edits     []remedy.Edit `json:"edits"`
 	Condition string        `json:"condition,omitempty"` // under which it is safe
+	Problems  []int         `json:"problems"`            // the lines of those that it has removed; 0 for one without a line
 	Runs      int           `json:"runs"`                // in which it was tried
 	Passes    bool          `json:"passes"`              // the edited file has passed in those
 }
 
-// Remedy returns the edits that have removed the problems of a failed runbook, from the first one on, or nil if none has.
+// Remedy returns the edits that have removed the problems of a failed runbook, from the first one on, or nil if none has. Edits that drop
+// a statement may only hide what the file lacks, so they are returned only if the file then passes.
 func (p *Plan) Remedy(ctx context.Context, d *Decision) *Remedy {
 	if d.Status != verdict.Failed || !p.Scenario.Origin.IsRunbook() || p.Inject != faults.None || p.Design.Config.Leader != nil {
 		return nil
@@ -45,12 +48,13 @@ func (p *Plan) Remedy(ctx context.Context, d *Decision) *Remedy {
 	if p.Seeds != nil {
 		r.trialsLeft = mostTrials
 	}
+	var found *Remedy
 	for r.decision.Status == verdict.Failed && r.removeAProblem(ctx) {
+		if passes := r.decision.Status == verdict.Passed; passes || !r.draft.DropsAStatement() {
+			found = &Remedy{r.draft.Edits(), lists.Join(", and ", r.conditions...), slices.Clone(r.removed), len(r.schedules), passes}
+		}
 	}
-	if r.decision == d {
-		return nil
-	}
-	return &Remedy{r.draft.Edits(), lists.Join(", and ", r.conditions...), len(r.schedules), r.decision.Status == verdict.Passed}
+	return found
 }
 
 // schedulesToRepeat returns the first run, the slow one if there was one, and the first run of each failure.
@@ -74,6 +78,7 @@ type repair struct {
 	draft      remedy.Draft
 	decision   *Decision
 	conditions []string
+	removed    []int // the lines of the problems that are gone
 	trialsLeft int
 }
 
@@ -93,6 +98,9 @@ func (r *repair) removeAProblem(ctx context.Context) bool {
 			}
 			if x.err == nil && r.isImprovedBy(x.decision, proposal.Draft, problem) {
 				r.draft, r.decision, r.conditions = proposal.Draft, x.decision, lists.AppendNew(r.conditions, proposal.Condition)
+				if r.draft.Added(problem.Line) < 0 {
+					r.removed = lists.AppendNew(r.removed, problem.Line)
+				}
 				return true
 			}
 		}
@@ -109,10 +117,8 @@ type trial struct {
 
 // problems returns those that the failed runs do not accept.
 func (d *Decision) problems() (all []problems.Problem) {
-	for _, f := range d.Failures {
-		if x := f.First; x.Steps != nil {
-			all = append(all, problems.Of(x.Diagnosis, problems.Options{Unmerged: true, AcceptsViolations: !x.Violates()}).Problems...)
-		}
+	for _, x := range d.failedRuns() {
+		all = append(all, problems.Of(x.Diagnosis, problems.Options{Unmerged: true, AcceptsViolations: !x.Violates()}).Problems...)
 	}
 	return lists.Filter(all, func(p problems.Problem) bool { return !p.Accepted })
 }
@@ -130,7 +136,36 @@ func (r *repair) isImprovedBy(after *Decision, draft remedy.Draft, p problems.Pr
 		}
 		return !slices.Contains(before, x) && !slices.ContainsFunc(r.decision.unfinishedLines(), isRevealed)
 	}
-	return !remains && after.tally.Undecided == 0 && !slices.ContainsFunc(after.everySymptom(), isNew)
+	return !remains && after.tally.Undecided == 0 && !slices.ContainsFunc(after.everySymptom(), isNew) && !after.losesMoreThan(r.decision)
+}
+
+// losesMoreThan reports whether a failed run has lost more records than a finished one on the same schedule had before.
+func (d *Decision) losesMoreThan(before *Decision) bool {
+	for _, x := range d.failedRuns() {
+		for _, y := range before.failedRuns() {
+			isComparable := x.IsSeeded() == y.IsSeeded() && (!x.IsSeeded() || *x.Seed == *y.Seed)
+			if isComparable && !slices.ContainsFunc(y.Result.Failures, runner.Failure.Unfinished) && x.lost() > y.lost() {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// failedRuns returns those that d has kept: all of a trial, and otherwise the first of each failure.
+func (d *Decision) failedRuns() []*Run {
+	runs := d.tried
+	if runs == nil {
+		runs = lists.Map(d.Failures, func(f *Failure) *Run { return f.First })
+	}
+	return lists.Filter(runs, func(x *Run) bool { return x.Steps != nil && d.Plan.Fails(x) })
+}
+
+func (x *Run) lost() (records int) {
+	for _, topic := range x.Diagnosis.Table().Topics {
+		records += topic.Lost
+	}
+	return records
 }
 
 // everySymptom returns all that keeps the runs from passing.
@@ -138,11 +173,7 @@ func (d *Decision) everySymptom() (all []symptom) {
 	for _, w := range d.Warnings {
 		all = append(all, symptom{w.Line, string(w.Kind)})
 	}
-	for _, f := range d.Failures {
-		x := f.First
-		if x.Steps == nil {
-			continue
-		}
+	for _, x := range d.failedRuns() {
 		all = append(all, lists.Map(x.Result.Failures, func(f runner.Failure) symptom { return symptom{line: f.Line} })...)
 		for _, name := range slices.Concat(x.Result.ViolatedProperties(), x.Diagnosis.Table().UnacceptedCategories()) {
 			all = append(all, symptom{name: name})
@@ -153,11 +184,9 @@ func (d *Decision) everySymptom() (all []symptom) {
 
 // unfinishedLines returns those of the steps that have ended a run.
 func (d *Decision) unfinishedLines() (lines []int) {
-	for _, f := range d.Failures {
-		if f.First.Steps != nil {
-			unfinished := lists.Filter(f.First.Result.Failures, runner.Failure.Unfinished)
-			lines = append(lines, lists.Map(unfinished, func(f runner.Failure) int { return f.Line })...)
-		}
+	for _, x := range d.failedRuns() {
+		unfinished := lists.Filter(x.Result.Failures, runner.Failure.Unfinished)
+		lines = append(lines, lists.Map(unfinished, func(f runner.Failure) int { return f.Line })...)
 	}
 	return lines
 }
@@ -167,18 +196,17 @@ func (r *Remedy) String() string {
 	if r == nil {
 		return ""
 	}
-	heading, outcome := "Remedy", "the file then still has another problem"
+	heading, outcome := "Remedy", "the file then passes"
+	if !r.Passes {
+		heading, outcome = "Remedy for "+r.subject(), "the file then still has another problem"
+	}
 	if r.Condition != "" {
 		heading += ", if " + r.Condition
-	}
-	if r.Passes {
-		outcome = "the file then passes"
 	}
 	text := wording.Folded("", fmt.Sprintf("%s (tried in %s; %s):", heading, spell.Several(r.Runs, "run", "runs"), outcome))
 	removals := lists.Filter(r.Edits, func(e remedy.Edit) bool { return e.Text == "" })
 	if len(removals) > 0 {
-		numbers := lists.Map(removals, func(e remedy.Edit) string { return fmt.Sprint(e.Line) })
-		text += fmt.Sprintf("  Remove %s %s.\n", english.PluralWord(len(numbers), "line", "lines"), wording.And(numbers))
+		text += "  Remove " + nameLines(lists.Map(removals, func(e remedy.Edit) int { return e.Line })) + ".\n"
 	}
 	samePlace := func(a, b remedy.Edit) bool { return a.Before == b.Before && a.Line == b.Line }
 	for _, block := range lists.Group(r.Edits[len(removals):], samePlace) {
@@ -195,4 +223,16 @@ func (r *Remedy) String() string {
 		}
 	}
 	return text
+}
+
+// subject names the problems that are gone.
+func (r *Remedy) subject() string {
+	if lines := lists.Filter(r.Problems, func(line int) bool { return line != remedy.End }); len(lines) > 0 {
+		return nameLines(lines)
+	}
+	return "the state at the end"
+}
+
+func nameLines(lines []int) string {
+	return english.PluralWord(len(lines), "line ", "lines ") + wording.And(lists.Map(slices.Sorted(slices.Values(lines)), strconv.Itoa))
 }

@@ -38,6 +38,7 @@ func (p *Plan) try(ctx context.Context, draft remedy.Draft, schedules []Run) (d 
 			return nil, err
 		}
 		d.Add(x)
+		d.tried = append(d.tried, x)
 	}
 	return d, nil
 }

@@ -95,6 +95,11 @@ func (d Draft) Added(number int) int { return number - d.last - 1 }
 // IsAfter reports whether the line with one number follows that with another.
 func (d Draft) IsAfter(number, other int) bool { return d.index(number) > d.index(other) }
 
+// DropsAStatement reports whether a line of the file is gone, and has not only moved.
+func (d Draft) DropsAStatement() bool {
+	return slices.ContainsFunc(d.removed, func(number int) bool { return d.index(number) < 0 })
+}
+
 func (d Draft) index(number int) int {
 	if number == End {
 		return len(d.lines)

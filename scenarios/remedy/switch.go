@@ -60,6 +60,9 @@ func (f failover) proposal() Proposal {
 	if slices.Equal(d.Edits(), f.startClients(f.Draft).Edits()) {
 		return Proposal{Draft: d}
 	}
+	if len(f.uses(f.from, f.stop.Topics, f.stop.at, f.end)) > 0 {
+		return Proposal{d, isPlanned + ", and is no drill"}
+	}
 	return Proposal{d, isPlanned}
 }
 
@@ -173,4 +176,12 @@ func (f failover) isDrill() bool {
 		len(f.uses(f.from, f.stop.Topics, f.stop.at, f.end)) > 0
 	isCopyIdle := len(f.uses(f.to, f.stop.Topics, f.begin, f.end)) == 0
 	return f.end == len(f.statements) && (goal.On == f.from || goal.On == "" && stays && isCopyIdle)
+}
+
+// keepsProduction reports whether a production line after the stop names its source.
+func (f failover) keepsProduction() bool {
+	return f.next(f.stop.at, func(do any) bool {
+		a, ok := do.(*format.Production)
+		return ok && a.On == f.from && isSubset(f.stop.Topics, a.Topics)
+	}) < f.end
 }

@@ -29,6 +29,7 @@ type Printer struct {
 	Brief    bool     // omit the events and logs of any run, as under a trace that has them all
 	Verbose  bool     // list every problem, property and lost record by itself, with all advice
 	MaxLines int      // shorten a summary towards this length, unless Verbose; 0 for no limit
+	Sequel   string   // what the caller prints after the problems, which takes some of a report's words
 	Pictures []string // the files of Result.Pictures, to mention with the linearizability violations
 
 	observer *scene.Observer

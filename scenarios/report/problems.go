@@ -18,8 +18,10 @@ import (
 )
 
 const (
-	// maxWords leaves 100 of a report's 250 words for the offered edits, the command that reproduces the run, and the verdict.
-	maxWords = 150
+	// maxWords leaves 25 of a report's 250 words for the verdict.
+	maxWords = 225
+	// usualSequel is the words that are set aside for the command that reproduces the run, and for the offered edits.
+	usualSequel = 60
 	// tableRows limits each part of the result table.
 	tableRows = 6
 )
@@ -66,7 +68,7 @@ func (p *Printer) problems(run *diagnose.Diagnosis, v *explain.Verdict, noted []
 	first, others := r.lead(list.Problems)
 	first = relied + first
 	grids := joinLines(result.GridLines(list.Table, tableRows))
-	room := budget{words: maxWords - countWords(first+grids)}
+	room := budget{words: maxWords - max(usualSequel, countWords(r.Sequel)) - countWords(first+grids)}
 	first += r.others(others, &room)
 	for _, note := range list.Notes {
 		grids += room.take(wrapped(r.said.once(note)))

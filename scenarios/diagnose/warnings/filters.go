@@ -120,21 +120,25 @@ func (fl *filters) checkTopicFilters() {
 		if !ok || !a.Topics || !a.Exclude {
 			continue
 		}
-		warn := func(problem string) {
-			fl.warn.ineffective(StepUnused, due.Step.Line, string(a.AppendText(nil)), plain(problem))
+		warn := func(d diagnosis) {
+			fl.warn.ineffective(StepUnused, due.Step.Line, string(a.AppendText(nil)), d)
 		}
 		ofStep := func(x layout.Exclusion) bool {
 			return x.Mirror == a.Mirror && !layout.PassesTopic(true, a.Patterns, x.Topic)
 		}
 		if i := slices.IndexFunc(pending, ofStep); i >= 0 {
 			topic := a.Mirror.Cluster + "/" + pending[i].Topic
-			warn("has not stopped " + topic + " yet, so the run does not show the cost of its failover")
+			d := plain("has not stopped " + topic + " yet, so the run does not show the cost of its failover")
+			if pending[i].Paused {
+				d.detail = "an exclusion does not stop a paused topic"
+			}
+			warn(d)
 			pending = slices.DeleteFunc(pending, ofStep)
 		}
 		for _, entry := range a.Patterns {
 			matches := func(name string) bool { return format.MatchesAny([]string{entry}, name) }
 			if entry != metadata.DefaultExclude && !slices.ContainsFunc(fl.topicNames(), matches) {
-				warn("excludes no topic by " + entry)
+				warn(plain("excludes no topic by " + entry))
 			}
 		}
 	}

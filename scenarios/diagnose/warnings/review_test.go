@@ -8,12 +8,12 @@ import (
 
 func TestNoWarningHidesHarm(t *testing.T) {
 	var l list
-	l.ineffective(FaultUnused, 3, "fault crash a0", plain("first", ""))
-	l.ineffective(FaultUnfinished, 3, "fault crash a0", plain("second", ""))
-	l.ineffective(CannotFail, 4, "expect no-loss", plain("another line", ""))
-	l.harm(CannotFail, 4, "expect no-loss", plain("harm", ""))
-	l.harm(CannotFail, 4, "expect no-loss", plain("more of that kind", ""))
-	l.harm(AvoidableLoss, 4, "expect no-loss", plain("another kind", ""))
+	l.ineffective(FaultUnused, 3, "fault crash a0", plain("first"))
+	l.ineffective(FaultUnfinished, 3, "fault crash a0", plain("second"))
+	l.ineffective(CannotFail, 4, "expect no-loss", plain("another line"))
+	l.harm(CannotFail, 4, "expect no-loss", plain("harm"))
+	l.harm(CannotFail, 4, "expect no-loss", plain("more of that kind"))
+	l.harm(AvoidableLoss, 4, "expect no-loss", plain("another kind"))
 	var got []string
 	for _, w := range l.warnings {
 		got = append(got, w.Problem)
@@ -25,9 +25,10 @@ func TestNoWarningHidesHarm(t *testing.T) {
 
 func TestTheSeedFollowsTheSymptom(t *testing.T) {
 	for want, d := range map[string]diagnosis{
-		`f:3: warning: "stop" failed under seed 7; wait`:                plain("failed", "wait"),
-		`f:3: warning: "stop" failed under seed 7: t is FAILED; wait`:   detailed("failed", "t is FAILED", "wait"),
-		`f:3: warning: "stop" names "a: b" under seed 7: no such; wait`: detailed(`names "a: b"`, "no such", "wait"),
+		`f:3: warning: "stop" failed under seed 7`:                plain("failed"),
+		`f:3: warning: "stop" failed under seed 7: t is FAILED`:   detailed("failed", "t is FAILED"),
+		`f:3: warning: "stop" failed under seed 7; see page`:      linked("failed", "page"),
+		`f:3: warning: "stop" names "a: b" under seed 7: no such`: detailed(`names "a: b"`, "no such"),
 	} {
 		w := d.warning(Harm, RequestFailed, 3, "stop")
 		w.Seed = new(uint64(7))

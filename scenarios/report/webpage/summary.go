@@ -22,7 +22,7 @@ type Assessment struct {
 
 	Printer report.Printer
 	Advice  *explain.Verdict // nil unless the terminal's report begins with the problems of the run
-	Sequel  string           // what the terminal prints after those: the other runs, and the lines that would accept the harm
+	Sequel  string           // what the terminal prints after those: the other runs, the remedy and the accepting lines
 }
 
 // summary is the top of a page, which an approver can read without the timeline.
