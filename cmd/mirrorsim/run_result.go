@@ -131,7 +131,9 @@ func (f *runFlags) printText(out, diag io.Writer, j *judgedSource) {
 	}
 	next := j.printer.OtherRuns(j.decision, j.Run, j.findings) + j.offers.text() + f.nextSteps(j, leadsWithProblems && j.printer.Brief)
 	j.printer.MaxLines -= strings.Count(preface+next, "\n")
-	j.printer.Sequel = next
+	if j.printer.Sequel = next; j.offers.Remedy != nil && !j.offers.Remedy.Passes { // each of several mistakes keeps its reason
+		j.printer.Sequel = j.offers.Remedy.String()
+	}
 	body, harm, counts := j.printer.Parts(r, j.advice)
 	fmt.Fprint(out, preface)
 	f.warn(out, diag, j)

@@ -28,13 +28,13 @@ const (
 type Remedy struct {
 	Edits     []remedy.Edit `json:"edits"`
 	Condition string        `json:"condition,omitempty"` // under which it is safe
-	Problems  []int         `json:"problems"`            // the lines of those that it has removed; 0 for one without a line
+	Problems  []int         `json:"problems,omitempty"`  // the lines of those that it has removed
 	Runs      int           `json:"runs"`                // in which it was tried
 	Passes    bool          `json:"passes"`              // the edited file has passed in those
 }
 
 // Remedy returns the edits that have removed the problems of a failed runbook, from the first one on, or nil if none has. Edits that drop
-// a statement may only hide what the file lacks, so they are returned only if the file then passes.
+// a statement, or that only change the state at the end, may hide what the file lacks. They are returned only if the file then passes.
 func (p *Plan) Remedy(ctx context.Context, d *Decision) *Remedy {
 	if d.Status != verdict.Failed || !p.Scenario.Origin.IsRunbook() || p.Inject != faults.None || p.Design.Config.Leader != nil {
 		return nil
@@ -50,7 +50,7 @@ func (p *Plan) Remedy(ctx context.Context, d *Decision) *Remedy {
 	}
 	var found *Remedy
 	for r.decision.Status == verdict.Failed && r.removeAProblem(ctx) {
-		if passes := r.decision.Status == verdict.Passed; passes || !r.draft.DropsAStatement() {
+		if passes := r.decision.Status == verdict.Passed; passes || !r.draft.DropsAStatement() && len(r.removed) > 0 {
 			found = &Remedy{r.draft.Edits(), lists.Join(", and ", r.conditions...), slices.Clone(r.removed), len(r.schedules), passes}
 		}
 	}
@@ -98,7 +98,7 @@ func (r *repair) removeAProblem(ctx context.Context) bool {
 			}
 			if x.err == nil && r.isImprovedBy(x.decision, proposal.Draft, problem) {
 				r.draft, r.decision, r.conditions = proposal.Draft, x.decision, lists.AppendNew(r.conditions, proposal.Condition)
-				if r.draft.Added(problem.Line) < 0 {
+				if problem.Line != remedy.End && r.draft.Added(problem.Line) < 0 {
 					r.removed = lists.AppendNew(r.removed, problem.Line)
 				}
 				return true
@@ -198,7 +198,7 @@ func (r *Remedy) String() string {
 	}
 	heading, outcome := "Remedy", "the file then passes"
 	if !r.Passes {
-		heading, outcome = "Remedy for "+r.subject(), "the file then still has another problem"
+		heading, outcome = "Remedy for "+nameLines(r.Problems), "the file then still has another problem"
 	}
 	if r.Condition != "" {
 		heading += ", if " + r.Condition
@@ -223,14 +223,6 @@ func (r *Remedy) String() string {
 		}
 	}
 	return text
-}
-
-// subject names the problems that are gone.
-func (r *Remedy) subject() string {
-	if lines := lists.Filter(r.Problems, func(line int) bool { return line != remedy.End }); len(lines) > 0 {
-		return nameLines(lines)
-	}
-	return "the state at the end"
 }
 
 func nameLines(lines []int) string {

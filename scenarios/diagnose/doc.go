@@ -3,7 +3,8 @@
 //	d, err := diagnose.Run(s, runner.Options{})
 //	fmt.Println(d.Verdict(), d.Table().Losses, d.Warnings)
 //
-// [Diagnosis.Status] is the verdict on that one run, by the rules of package verdict.
+// [Diagnosis.Status] is the verdict on that one run, by the rules of package verdict. A diagnosis states facts, and gives no advice:
+// package remedy proposes edits.
 //
 // # Stages
 //
@@ -11,7 +12,7 @@
 // decide, and package verdict uses them alone. The others only explain.
 //
 //	internal/timeline   records the steps, faults and changes, in order
-//	internal/prototype       finds the steps that fail on the July 2026 prototype
+//	internal/prototype  finds the steps that fail on the July 2026 prototype
 //	warnings            finds the harm that no line accepts, and the statements that tested nothing
 //	result              builds the result table: what was lost, and which step caused that
 //	internal/obstacles  says what was in the way of a step; it is asked when the step fails, because the ledger moves on

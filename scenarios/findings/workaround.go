@@ -50,10 +50,14 @@ func WorkaroundIn(s *format.Scenario) *Workaround {
 
 // Link returns a line that only points to the workaround of a finding, or "" if it has none under that revision.
 func Link(finding, revision string) string {
-	if w := WorkaroundFor(finding, revision); w != nil {
+	switch w := WorkaroundFor(finding, revision); {
+	case w == nil:
+		return ""
+	case w.Tested == "":
+		return "No safe workaround is known; see " + w.link
+	default:
 		return "Its workaround is in " + w.link
 	}
-	return ""
 }
 
 // String returns the workaround as a verbose report prints it, wrapped like the rest of a report.

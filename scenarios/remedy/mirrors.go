@@ -30,7 +30,7 @@ func (s situation) prepareRequest() []Proposal {
 	switch {
 	case s.isAbsent(x.mirror, s.at):
 		return []Proposal{{s.Insert(s.Line, "create "+s.ref(x.mirror)), discardsNothing(x.mirror.To)}}
-	case last.Operate == nil:
+	case last.Operate == nil, s.isDown(x.mirror.From, s.at): // a wait would only catch a futile retry
 		return nil
 	case x.is(format.StartTopics) && last.mirror != x.mirror && !last.is(format.StopTopics):
 		held := scope{last.mirror, x.Topics, false}
@@ -156,5 +156,5 @@ func (s situation) dropRefusedStep() []Proposal {
 	if s.Kind != problems.Refusal || last.Operate == nil {
 		return nil
 	}
-	return []Proposal{{s.Remove(s.Line), fmt.Sprintf("%s is meant to stay as `%s` leaves it", last.mirror.To, spellStep(last.Operate))}}
+	return []Proposal{{s.Remove(s.Line), fmt.Sprintf("line %d is not meant to change %s", s.Line, last.mirror.To)}}
 }

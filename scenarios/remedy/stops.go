@@ -57,7 +57,8 @@ func (s situation) orderFailover() (all []Proposal) {
 			_, goalAt := s.goal(stop.at)
 			d = d.Insert(s.lineAt(goalAt), s.spell("start", stop.scope()))
 			all = append(all, Proposal{d, fmt.Sprintf("line %d is only a drill, so that a start may discard what was written to %s", line, f.to)})
-		case f.keepsProduction(): // the clients are not meant to move
+		case f.keepsProduction(): // the source's clients are not meant to move
+			all = append(all, Proposal{Draft: f.startClients(f.Draft)})
 		case s.followsAFault(stop.at) && !f.isDown(f.from, stop.at):
 			recovered := f.inOrder(s.spell("recover", stop.scope()))
 			all = append(all, f.proposal(), Proposal{recovered, isPlanned + ", and the mirror's fault has ended"})

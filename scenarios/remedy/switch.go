@@ -178,8 +178,14 @@ func (f failover) isDrill() bool {
 	return f.end == len(f.statements) && (goal.On == f.from || goal.On == "" && stays && isCopyIdle)
 }
 
-// keepsProduction reports whether a production line after the stop names its source.
+// keepsProduction reports whether a production line after the stop names its source, or the source is used until the same mirror starts
+// again.
 func (f failover) keepsProduction() bool {
+	if next, ok := f.do(f.end).(*format.Operate); ok && next.Request == format.StartTopics {
+		if f.scenario.FindMirror(next.Mirror) == f.stop.mirror && len(f.uses(f.from, f.stop.Topics, f.stop.at, f.end)) > 0 {
+			return true
+		}
+	}
 	return f.next(f.stop.at, func(do any) bool {
 		a, ok := do.(*format.Production)
 		return ok && a.On == f.from && isSubset(f.stop.Topics, a.Topics)

@@ -57,11 +57,12 @@ func sorted(lists ...[]Problem) []Problem {
 	})
 }
 
-// leadWithLosingViolations moves each violation that loses data ahead of the first loss in its topic.
+// leadWithLosingViolations moves each violation that loses data ahead of the losses of its step in its topic. An earlier loss
+// cannot have followed from it.
 func leadWithLosingViolations(list []Problem) {
 	for i, violation := range list {
 		first := slices.IndexFunc(list[:i], func(p Problem) bool {
-			return p.Kind == Loss && !p.Accepted && p.AfterStop == 0 && overlap(p.Topics, violation.Topics)
+			return p.Kind == Loss && !p.Accepted && p.When.Step == violation.When.Step && overlap(p.Topics, violation.Topics)
 		})
 		if violation.losesData && first >= 0 {
 			copy(list[first+1:], list[first:i])

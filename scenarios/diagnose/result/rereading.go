@@ -8,6 +8,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // WhyReadAgain explains the latest time that a group resumed from one of the offsets, below its last commit, and read records again.
@@ -87,8 +88,10 @@ func (q offsetInquiry) explainRereading(resumed *entry) string {
 	}
 	reason := q.whyNotSynced(commit, q.firstOfMove(consume, commit), resumed)
 	switch {
-	case own != nil && (commit == own || reason == ""):
+	case own != nil && commit == own:
 		return facts + "; " + q.describeRewind(own, synced) + "."
+	case own != nil:
+		return lists.Join(" ", facts+"; "+q.describeRewind(own, synced)+".", reason)
 	case reason != "":
 		return facts + ". " + reason
 	}
