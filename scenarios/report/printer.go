@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/checkers/spell"
@@ -61,6 +62,15 @@ func (p *Printer) Text(r *diagnose.Diagnosis) string {
 func (p *Printer) Parts(r *diagnose.Diagnosis, advice *explain.Verdict) (body, harm, counts string) {
 	o := p.outcomeOf(r, advice)
 	return o.body(p.Verbose, p.MaxLines), o.violationHarm(), o.counts()
+}
+
+// ProblemsWithoutTable is like [Printer.Problems] for a caller that lays out the result table itself.
+func (p *Printer) ProblemsWithoutTable(r *diagnose.Diagnosis, advice *explain.Verdict) string {
+	rows := tableRows
+	if p.Verbose {
+		rows = 0
+	}
+	return strings.Replace(p.Problems(r, advice), joinLines(result.GridLines(r.Table(), rows)), "", 1)
 }
 
 func (p *Printer) outcomeOf(r *diagnose.Diagnosis, advice *explain.Verdict) *outcome {

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/operands"
+	"mirrorsim/scenarios/runner"
 )
 
 // acceptedHarm is the harm that does not fail a scenario.
@@ -41,7 +42,9 @@ func splitHarm(s *format.Scenario, ran *diagnose.Diagnosis) (accepted acceptedHa
 		accepted.Amounts = append(accepted.Amounts, harmBesidesLosses(ran)...)
 	}
 	for i := range s.Expect {
-		if e := &s.Expect[i]; ran.Origin.IsRunbook() && acceptsHarm(e.Do, e.After == len(s.Steps)) {
+		e := &s.Expect[i]
+		isUnmet := slices.ContainsFunc(ran.Failures, func(f runner.Failure) bool { return f.Expect != nil && f.Line == e.Line })
+		if ran.Origin.IsRunbook() && !isUnmet && acceptsHarm(e.Do, e.After == len(s.Steps)) {
 			accepted.Lines = append(accepted.Lines, statementOf(e.Pos, e.String()))
 		}
 	}

@@ -71,7 +71,7 @@ func summarize(x Subject, ran *diagnose.Diagnosis, found []explain.Finding) summ
 
 	failsByItsSteps := len(ran.Failures) > 0 || ran.Harmed()
 	if failsByItsSteps || x.Advice != nil {
-		s.Problems = x.Printer.Problems(ran, cmp.Or(x.Advice, &explain.Verdict{Findings: found}))
+		s.Problems = x.Printer.ProblemsWithoutTable(ran, cmp.Or(x.Advice, &explain.Verdict{Findings: found}))
 	}
 	if failsByItsSteps && len(ran.ViolatedProperties()) == 0 {
 		s.Verdict = scene.NotAsExpected

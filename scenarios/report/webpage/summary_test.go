@@ -102,11 +102,27 @@ func TestTheSummaryOfAPass(t *testing.T) {
 
 func TestTheSummaryOfAFailureHasTheTerminalsProblems(t *testing.T) {
 	page, x := assessed(t, disaster)
-	problems := x.Printer.Problems(x.Decision.Described().Diagnosis, x.Advice)
+	problems, _, _ := strings.Cut(x.Printer.Problems(x.Decision.Described().Diagnosis, x.Advice), "Topic  ")
+	if n := strings.Count(page, "Mirror at the end"); n != 1 {
+		t.Errorf("the page has the result table %d times", n)
+	}
 	wantInOrder(t, html.UnescapeString(page), ">not as expected</span></h1>", "not as expected: 3 of 3 runs failed", problems)
 	if top := visibleTop([]byte(page)); strings.Contains(top, "Accepted harm") || strings.Contains(top, "The pass assumed") {
 		t.Errorf("the file accepts nothing and has not passed:\n%s", top)
 	}
+}
+
+func TestAnUnmetLineAcceptsNoHarm(t *testing.T) {
+	page, _ := assessed(t, disaster+"expect no-loss except lost A/t<=1\n")
+	if top := visibleTop([]byte(page)); strings.Contains(top, "Accepted harm") {
+		t.Errorf("the run loses more than the line accepts:\n%s", top)
+	}
+}
+
+func TestTheSummaryHasTheDescriptionAndTheDowntime(t *testing.T) {
+	withTraffic := strings.NewReplacer("start t in m\n", "client q producer on A\nstart t in m\nproduce q A/t\n")
+	page, _ := assessed(t, "# CHG-1: promote B.\n"+withTraffic.Replace(disaster))
+	wantInOrder(t, visibleTop([]byte(page)), "Topic Production Lost Downtime", "Description CHG-1: promote B.", "Setup")
 }
 
 func TestTheSummaryCountsHarmThatIsNoLoss(t *testing.T) {
