@@ -104,8 +104,8 @@ func withoutSentences(value any) any {
 	return value
 }
 
-// requireSameResult compares the exit status and the JSON of a command with those of the scrambled program.
-func requireSameResult(t *testing.T, scrambled string, args ...string) {
+// requireSameResult compares the exit status and the JSON of a command with those of the scrambled program. It returns the former JSON.
+func requireSameResult(t *testing.T, scrambled string, args ...string) string {
 	t.Helper()
 	args = append(args, "--json")
 	wantStatus, want, _ := command(args...)
@@ -126,6 +126,7 @@ func requireSameResult(t *testing.T, scrambled string, args ...string) {
 	if diff := cmp.Diff(withoutSentences(reports[0]), withoutSentences(reports[1])); diff != "" || run.ProcessState.ExitCode() != wantStatus {
 		t.Errorf("%v exits with %d instead of %d (-plain +scrambled):\n%s", args, run.ProcessState.ExitCode(), wantStatus, diff)
 	}
+	return want
 }
 
 func TestNoVerdictDependsOnTheWording(t *testing.T) {
@@ -141,8 +142,7 @@ func TestNoVerdictDependsOnTheWording(t *testing.T) {
 	for _, name := range scenarios {
 		t.Run(filepath.Base(name), func(t *testing.T) {
 			t.Parallel()
-			requireSameResult(t, scrambled, "explain", name, "--runs=60")
-			_, out, _ := command("explain", name, "--runs=1", "--json")
+			out := requireSameResult(t, scrambled, "explain", name, "--runs=60")
 			var explained struct{ Reproduce string }
 			if err := json.Unmarshal([]byte(out), &explained); err != nil {
 				t.Fatal(err)
