@@ -21,8 +21,6 @@ var (
 	keyEvents = regexp.MustCompile(`(?s)\n\n(Key events|Logs at).*?\n\n`)
 	// aboutAllRuns is what the verdict adds to the report of one run. It must be whole, so the limit does not count it.
 	aboutAllRuns = regexp.MustCompile(`(?m)^To accept this, .*\n(  .*\n)+|^This failure is in .*\n|; exempt from the runbook checks .*`)
-	// runHash changes with any change of the model.
-	runHash = regexp.MustCompile(`\(\d+\s+events\s[^)]*\)`)
 )
 
 // checkConcise returns an error unless a default report begins with the file, is short, and repeats no sentence.
@@ -57,28 +55,41 @@ func TestReportLayoutOfFailingRunbooks(t *testing.T) {
 				t.Errorf("exit %d, and on stderr: %s", code, diag)
 			}
 			noError(t, checkConcise(file, out))
-			golden, got := strings.TrimSuffix(file, ".scn")+".golden", runHash.ReplaceAllString(out, "(...)")
+			golden := strings.TrimSuffix(file, ".scn") + ".golden"
 			if *update {
-				noError(t, os.WriteFile(golden, []byte(got), 0o600))
+				noError(t, os.WriteFile(golden, []byte(out), 0o600))
 			}
-			if diff := cmp.Diff(contentOf(t, golden), got); diff != "" {
+			if diff := cmp.Diff(contentOf(t, golden), out); diff != "" {
 				t.Errorf("the report has changed; if that is intended, run make generate (-want +got):\n%s", diff)
 			}
 		})
 	}
 }
 
+// defaultReport returns the exit status and the output of a command on the default schedule, and the name that the output has for the file.
+// If the file's transcript asserts them, the command is not run again.
+func defaultReport(x transcript, line, file string) (status int, name, out string) {
+	line += " --seeds 0"
+	if status, out, ok := x.stored(line); ok {
+		return status, "runbook.scn", out
+	}
+	status, out, _ = command(append(strings.Fields(line), file)...)
+	return status, file, out
+}
+
 func TestEveryFailingRunbookHasAShortReport(t *testing.T) {
 	sweeps(t)
 	top, _ := filepath.Glob("testdata/*/*.scn") // the patterns are valid
 	nested, _ := filepath.Glob("testdata/*/*/*.scn")
-	files := map[string]string{} // by the name of the subtest
+	files, transcripts := map[string]string{}, map[string]transcript{} // by the name of the subtest
 	for _, file := range append(top, nested...) {
 		files[file] = file
 	}
 	for _, root := range []string{shortTranscripts, longTranscripts} {
-		for name, runbook := range transcriptRunbooks(t, root) {
-			files[root+name] = runbookFile(t, runbook)
+		for name, x := range readTranscripts(t, root) {
+			if runbook, ok := x.files["runbook.scn"]; ok {
+				files[root+name], transcripts[root+name] = runbookFile(t, runbook), x
+			}
 		}
 	}
 	failing := 0
@@ -89,15 +100,15 @@ func TestEveryFailingRunbookHasAShortReport(t *testing.T) {
 		if filepath.Base(file) == "generated.scn" { // a stored output of a sweep, and no runbook
 			continue
 		}
-		if code, _, _ := command("run", "--seeds", "0", "--json", file); code != 1 {
+		code, printedName, out := defaultReport(transcripts[name], "run", file)
+		if code != 1 {
 			continue
 		}
 		failing++
 		t.Run(name, func(t *testing.T) {
-			for _, line := range [][]string{{"run"}, {"scenarios", "verify"}} {
-				_, out, _ := command(append(line, "--seeds", "0", file)...)
-				noError(t, checkConcise(file, out))
-			}
+			noError(t, checkConcise(printedName, out))
+			_, printedName, out = defaultReport(transcripts[name], "scenarios verify", file)
+			noError(t, checkConcise(printedName, out))
 		})
 	}
 	if failing < 100 {

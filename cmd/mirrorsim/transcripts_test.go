@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -47,6 +48,7 @@ func runTranscripts(t *testing.T, root string) {
 				RequireUniqueNames: true,
 				Setup: func(env *testscript.Env) error {
 					env.Setenv("REPO", repository)
+					env.Setenv("GOGC", os.Getenv("GOGC")) // the make targets raise it to save time
 					return nil
 				},
 				Cmds: map[string]func(*testscript.TestScript, bool, []string){
@@ -57,22 +59,92 @@ func runTranscripts(t *testing.T, root string) {
 	}
 }
 
-// transcriptRunbooks returns the runbook.scn of each transcript under a root that stores one, by its directory and name.
-func transcriptRunbooks(t *testing.T, root string) map[string]string {
+// transcript is the script of a transcript, without its comments and blank lines, and its files.
+type transcript struct {
+	script []string
+	files  map[string]string
+}
+
+// readTranscripts returns the transcripts under a root, by directory and name.
+func readTranscripts(t *testing.T, root string) map[string]transcript {
 	t.Helper()
 	paths, err := fs.Glob(os.DirFS(root), "*/*.txtar")
 	noError(t, err)
-	runbooks := map[string]string{}
+	all := map[string]transcript{}
 	for _, path := range paths {
 		archive, err := txtar.ParseFile(root + path)
 		noError(t, err)
+		x := transcript{files: map[string]string{}}
+		x.script = slices.DeleteFunc(strings.Split(string(archive.Comment), "\n"), func(s string) bool { return s == "" || s[0] == '#' })
 		for _, file := range archive.Files {
-			if file.Name == "runbook.scn" {
-				runbooks[strings.TrimSuffix(path, ".txtar")] = string(file.Data)
-			}
+			x.files[file.Name] = string(file.Data)
+		}
+		all[strings.TrimSuffix(path, ".txtar")] = x
+	}
+	return all
+}
+
+// transcriptRunbooks returns the runbook.scn of each transcript under a root that stores one, by its directory and name.
+func transcriptRunbooks(t *testing.T, root string) map[string]string {
+	t.Helper()
+	runbooks := map[string]string{}
+	for name, x := range readTranscripts(t, root) {
+		if runbook, ok := x.files["runbook.scn"]; ok {
+			runbooks[name] = runbook
 		}
 	}
 	return runbooks
+}
+
+// assertions returns the lines of the script after line i and before the next command, and the report that they compare with stdout.
+func (x transcript) assertions(i int) (lines []string, report string) {
+	for _, line := range x.script[i+1:] {
+		if strings.HasPrefix(line, "exits ") {
+			break
+		}
+		if name, ok := strings.CutPrefix(line, "cmp stdout "); ok {
+			report = x.files[name]
+		}
+		lines = append(lines, line)
+	}
+	return lines, report
+}
+
+var changesTheRunbook = regexp.MustCompile(`^((edit|append) runbook\.scn |cp \S+ runbook\.scn$)`)
+
+// stored returns the exit status and the report that the transcript asserts for a command on its unedited runbook.scn, if it has both.
+func (x transcript) stored(command string) (status int, report string, ok bool) {
+	for i, line := range x.script {
+		if changesTheRunbook.MatchString(line) {
+			break
+		}
+		if _, err := fmt.Sscanf(line, "exits %d", &status); err == nil && strings.HasSuffix(line, " mirrorsim "+command+" runbook.scn") {
+			_, report = x.assertions(i)
+			return status, report, report != ""
+		}
+	}
+	return 0, "", false
+}
+
+// An update rewrites whole reports, so the exit status and the blamed line must also be asserted in the script.
+func TestTranscriptsAssertTheStatusAndTheBlamedLine(t *testing.T) {
+	otherCommand := regexp.MustCompile(`^(! )?(exec|mirrorsim) `)
+	isBlames := func(line string) bool { return strings.HasPrefix(line, "blames ") }
+	for _, root := range []string{shortTranscripts, longTranscripts} {
+		for name, x := range readTranscripts(t, root) {
+			for i, line := range x.script {
+				if otherCommand.MatchString(line) {
+					t.Errorf("%s%s: run %q with exits", root, name, line)
+				}
+				if !strings.HasPrefix(line, "exits ") {
+					continue
+				}
+				if lines, report := x.assertions(i); linePrefix.MatchString(report) && !slices.ContainsFunc(lines, isBlames) {
+					t.Errorf("%s%s: the report of %q names a line, so add blames", root, name, line)
+				}
+			}
+		}
+	}
 }
 
 // printedVersion changes with any change of the model's source, so a transcript has a placeholder for it.
