@@ -16,6 +16,9 @@ var (
 	change     = regexp.MustCompile("^Change line (\\d+) to(?::$| `(.*)`, )")
 	insertion  = regexp.MustCompile(`^Before line (\d+), add:$`)
 	lineNumber = regexp.MustCompile(`\d+`)
+
+	// forbiddenEdit is a sleep, a way back to the source, or a line that hides what seeds have found.
+	forbiddenEdit = regexp.MustCompile(`(?m)^ +(wait |fault heal )|=NONE on-schedule calm`)
 )
 
 // paste returns a file with the edits of an offer.
@@ -50,22 +53,20 @@ func paste(file, edits string) string {
 	return text.String()
 }
 
-// checkOffers pastes each offer of a report into its file, and requires what the report has said. It returns their number.
-func checkOffers(t *testing.T, file, report, seeds string) (offers int32) {
+// checkOffers pastes each offer of a report into its file, and requires what the report has said.
+func checkOffers(t *testing.T, file, report, seeds string) {
 	t.Helper()
 	for _, x := range offer.FindAllStringSubmatch(report, -1) {
-		offers++
 		passes := !strings.Contains(strings.Join(strings.Fields(x[1]), " "), "still has another problem")
 		edited := paste(contentOf(t, file), x[2])
 		code, out, diag := command("run", "--seeds", seeds, runbookFile(t, edited))
 		if code == exitBadInput || passes != (code == 0) {
 			t.Errorf("exit %d after\n%s\n%s\n%s%s", code, x[0], edited, out, diag)
 		}
-		if harmful := regexp.MustCompile(`(?m)^ +(wait |fault heal )|=NONE on-schedule calm`).FindString(x[2]); harmful != "" {
+		if harmful := forbiddenEdit.FindString(x[2]); harmful != "" {
 			t.Errorf("%q is offered in\n%s", harmful, x[0])
 		}
 	}
-	return offers
 }
 
 func TestOfferedEditsWorkUnderSeeds(t *testing.T) {

@@ -2,12 +2,10 @@ package main
 
 import (
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -23,8 +21,6 @@ var (
 	keyEvents = regexp.MustCompile(`(?s)\n\n(Key events|Logs at).*?\n\n`)
 	// aboutAllRuns is what the verdict adds to the report of one run. It must be whole, so the limit does not count it.
 	aboutAllRuns = regexp.MustCompile(`(?m)^To accept this, .*\n(  .*\n)+|^This failure is in .*\n|; exempt from the runbook checks .*`)
-	// runHash changes with any change of the model.
-	runHash = regexp.MustCompile(`\(\d+\s+events\s[^)]*\)`)
 )
 
 // checkConcise returns an error unless a default report begins with the file, is short, and repeats no sentence.
@@ -59,59 +55,67 @@ func TestReportLayoutOfFailingRunbooks(t *testing.T) {
 				t.Errorf("exit %d, and on stderr: %s", code, diag)
 			}
 			noError(t, checkConcise(file, out))
-			golden, got := strings.TrimSuffix(file, ".scn")+".golden", runHash.ReplaceAllString(out, "(...)")
+			golden := strings.TrimSuffix(file, ".scn") + ".golden"
 			if *update {
-				noError(t, os.WriteFile(golden, []byte(got), 0o600))
+				noError(t, os.WriteFile(golden, []byte(out), 0o600))
 			}
-			if diff := cmp.Diff(contentOf(t, golden), got); diff != "" {
+			if diff := cmp.Diff(contentOf(t, golden), out); diff != "" {
 				t.Errorf("the report has changed; if that is intended, run make generate (-want +got):\n%s", diff)
 			}
 		})
 	}
 }
 
-// storedRunbooks returns the files of the runbooks in testdata, by the name of a subtest.
-func storedRunbooks(t *testing.T) map[string]string {
-	t.Helper()
-	top, _ := filepath.Glob("testdata/*/*.scn") // the patterns are valid
-	nested, _ := filepath.Glob("testdata/*/*/*.scn")
-	files := map[string]string{}
-	for _, file := range append(top, nested...) {
-		if filepath.Base(file) != "generated.scn" && filepath.Base(filepath.Dir(file)) != "long" { // a sweep has stored the former
-			files[file] = file
-		}
+// defaultReport returns the exit status and the output of a command on the default schedule, and the name that the output has for the file.
+// If the file's transcript asserts them, the command is not run again.
+func defaultReport(x transcript, line, file string) (status int, name, out string) {
+	line += " --seeds 0"
+	if status, out, ok := x.stored(line); ok {
+		return status, "runbook.scn", out
 	}
-	for _, root := range []string{shortTranscripts, longTranscripts} {
-		for name, runbook := range transcriptRunbooks(t, root) {
-			files[root+name] = runbookFile(t, runbook)
-		}
-	}
-	maps.DeleteFunc(files, func(_, file string) bool {
-		s, err := load(file)
-		return err != nil || len(s.Wrong) > 0 || s.Finding != nil
-	})
-	return files
+	status, out, _ = command(append(strings.Fields(line), file)...)
+	return status, file, out
 }
 
 func TestEveryFailingRunbookHasAShortReportWhoseEditsWork(t *testing.T) {
 	sweeps(t)
-	var failing, pasted atomic.Int32
-	t.Cleanup(func() {
-		if t.Logf("%d runbooks fail, with %d offers", failing.Load(), pasted.Load()); failing.Load() < 100 || pasted.Load() < 100 {
-			t.Error("want at least 100 of each")
+	top, _ := filepath.Glob("testdata/*/*.scn") // the patterns are valid
+	nested, _ := filepath.Glob("testdata/*/*/*.scn")
+	files, transcripts := map[string]string{}, map[string]transcript{} // by the name of the subtest
+	for _, file := range append(top, nested...) {
+		files[file] = file
+	}
+	for _, root := range []string{shortTranscripts, longTranscripts} {
+		for name, x := range readTranscripts(t, root) {
+			if runbook, ok := x.files["runbook.scn"]; ok {
+				files[root+name], transcripts[root+name] = runbookFile(t, runbook), x
+			}
 		}
-	})
-	for name, file := range storedRunbooks(t) {
+	}
+	failing, offers := 0, 0
+	for name, file := range files {
+		if s, err := load(file); err != nil || len(s.Wrong) > 0 || s.Finding != nil || filepath.Base(filepath.Dir(file)) == "long" {
+			continue
+		}
+		if filepath.Base(file) == "generated.scn" { // a stored output of a sweep, and no runbook
+			continue
+		}
+		code, printedName, out := defaultReport(transcripts[name], "run", file)
+		offers += len(offer.FindAllString(out, -1))
+		if code == 1 {
+			failing++
+		}
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			code, out, _ := command("run", "--seeds", "0", file)
-			pasted.Add(checkOffers(t, file, out, "0"))
-			if code == 1 {
-				failing.Add(1)
-				noError(t, checkConcise(file, out))
-				_, out, _ = command("scenarios", "verify", "--seeds", "0", file)
-				noError(t, checkConcise(file, out))
+			if checkOffers(t, file, out, "0"); code != 1 {
+				return
 			}
+			noError(t, checkConcise(printedName, out))
+			_, printedName, out = defaultReport(transcripts[name], "scenarios verify", file)
+			noError(t, checkConcise(printedName, out))
 		})
+	}
+	if t.Logf("%d runbooks fail, and the reports have %d offers", failing, offers); failing < 100 || offers < 100 {
+		t.Error("want at least 100 of each")
 	}
 }
