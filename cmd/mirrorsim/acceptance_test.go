@@ -91,6 +91,7 @@ func TestEachReportNamesTheLinesThatAcceptItsHarm(t *testing.T) {
 
 // The stop is refused in the 22 runs that the report has tried, but not under seed 109.
 func TestTheLineForARefusalHoldsUnderSeedsThatWereNotTried(t *testing.T) {
-	runbook := withAcceptingLines(t, contentOf(t, "testdata/strict/refused-failover.scn"))
+	const idleCheck = "expect lost A/t-0=0\n" // without a failover it checks nothing, which no line accepts
+	runbook := withAcceptingLines(t, strings.Replace(contentOf(t, "testdata/strict/refused-failover.scn"), idleCheck, "", 1))
 	wantText(t, "run --seed 109 "+runbookFile(t, runbook), 0, "was refused")
 }

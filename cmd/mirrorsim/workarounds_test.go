@@ -171,8 +171,8 @@ func TestTheReportShowsAWorkaroundUnderAligned(t *testing.T) {
 		run := "run --seeds 0 --protocol " + revision + " --report " + page + " "
 		wantText(t, run+shippedWorkarounds+"older-position.scn", 1, "")
 		html := oneLine(contentOf(t, page))
-		if strings.Contains(html, "Workaround: Suspend mirroring with `pause`") != want || !strings.Contains(html, "known flaw ") {
-			t.Errorf("%s: the runbook's page must name the flaw, and show the workaround: %t", revision, want)
+		if strings.Contains(html, "docs/findings/older-position.md#workaround") != want || !strings.Contains(html, "known flaw ") {
+			t.Errorf("%s: the runbook's page must name the flaw, and link the workaround: %t", revision, want)
 		}
 
 		wantText(t, run+"older-position", 1, "")

@@ -8,7 +8,6 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/lists"
 )
 
 // WhyReadAgain explains the latest time that a group resumed from one of the offsets, below its last commit, and read records again.
@@ -87,11 +86,11 @@ func (q offsetInquiry) explainRereading(resumed *entry) string {
 		return fmt.Sprintf("%s; %v had set that offset.", facts, reset)
 	}
 	reason := q.whyNotSynced(commit, q.firstOfMove(consume, commit), resumed)
+	stop := q.stopInForce(q.cluster, m)
+	syncWouldUndoRewind := reason != "" && commit != own && (stop == nil || commit.Order < stop.Order)
 	switch {
-	case own != nil && commit == own:
+	case own != nil && !syncWouldUndoRewind:
 		return facts + "; " + q.describeRewind(own, synced) + "."
-	case own != nil:
-		return lists.Join(" ", facts+"; "+q.describeRewind(own, synced)+".", reason)
 	case reason != "":
 		return facts + ". " + reason
 	}
