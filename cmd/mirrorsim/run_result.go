@@ -129,10 +129,14 @@ func (f *runFlags) printText(out, diag io.Writer, j *judgedSource) {
 	if j.inspection != nil {
 		fmt.Fprint(out, j.inspection.Text())
 	}
-	next := j.printer.OtherRuns(j.decision, j.Run, j.findings) + j.offers.text() + f.nextSteps(j, leadsWithProblems && j.printer.Brief)
+	otherRuns, remedy := j.printer.OtherRuns, j.offers.Remedy
+	if remedy != nil && remedy.Passes {
+		otherRuns = j.printer.RemediedRuns
+	}
+	next := otherRuns(j.decision, j.Run, j.findings) + j.offers.text() + f.nextSteps(j, leadsWithProblems && j.printer.Brief)
 	j.printer.MaxLines -= strings.Count(preface+next, "\n")
-	if j.printer.Sequel = next; j.offers.Remedy != nil && !j.offers.Remedy.Passes { // each of several mistakes keeps its reason
-		j.printer.Sequel = j.offers.Remedy.String()
+	if j.printer.Sequel = next; remedy != nil && !remedy.Passes { // each of several mistakes keeps its reason
+		j.printer.Sequel = remedy.String()
 	}
 	body, harm, counts := j.printer.Parts(r, j.advice)
 	fmt.Fprint(out, preface)

@@ -67,6 +67,28 @@ func (p *Printer) OtherRuns(d *assess.Decision, described *assess.Run, found map
 	return text
 }
 
+// RemediedRuns is like [Printer.OtherRuns], for runs whose failures one remedy has all removed. If the other failures would make the
+// report long, it only counts them and names their findings.
+func (p *Printer) RemediedRuns(d *assess.Decision, described *assess.Run, found map[*assess.Run][]explain.Finding) string {
+	const mostWords = 50
+	if all := p.OtherRuns(d, described, found); p.Verbose || countWords(all) <= mostWords {
+		return all
+	}
+	told, runs, named := *d, 0, ""
+	told.Failures = nil
+	for _, same := range d.Failures {
+		if x := same.First; x == described || x.Wrong != nil {
+			told.Failures = append(told.Failures, same)
+		} else {
+			runs, named = runs+same.Runs, named+findingLines("  ", found[x])
+		}
+	}
+	if runs > 0 {
+		named = "The remedy also removes what has failed in " + spell.Several(runs, "other run", "other runs") + "; see --verbose.\n" + named
+	}
+	return p.OtherRuns(&told, described, found) + named
+}
+
 // findingLines names each finding after an indent.
 func findingLines(indent string, found []explain.Finding) (text string) {
 	for _, f := range found {

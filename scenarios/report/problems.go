@@ -280,7 +280,7 @@ func (r problemReport) workarounds(found []string) (told string) {
 		case r.Verbose:
 			told += w.String() + "\n"
 		default:
-			told += indented(findings.Link(name, r.revision()))
+			told += indented(r.said.once(findings.Link(name, r.revision())))
 		}
 	}
 	return told
@@ -292,6 +292,8 @@ func consequences(followers []problems.Problem) string {
 	var losses, properties []string
 	for _, p := range followers {
 		switch {
+		case p.Kind == problems.Loss && p.Line > 0 && slices.Contains(losses, wording.Sentence(p.Harm)): // other records, of another cause
+			losses = append(losses, fmt.Sprintf("Line %d has lost as many more.", p.Line))
 		case p.Kind == problems.Loss:
 			losses = append(losses, wording.Sentence(p.Harm))
 		case p.Kind == problems.Violation:

@@ -2,6 +2,7 @@ package result
 
 import (
 	"fmt"
+	"strings"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
@@ -119,7 +120,7 @@ func (q *directions) writtenElsewhere(b expect.Breach, w *entry) cause {
 	case cut == nil:
 		c = q.blameLateWrite(produce, w, failover)
 		if q.ofTopic.First(failover.Moment, timeline.Desired(record.WantMirroring, failover.Cluster)) == nil {
-			c.text += " Nothing started that mirror again."
+			c.text = strings.TrimSuffix(c.text, ".") + ", and nothing started that mirror again."
 			c.awaitsStart = true
 		}
 	case q.clientsMoved(failover, w.Cluster, cut.start.Moment) && q.namedBefore(cut) != cut.destination:
