@@ -76,10 +76,10 @@ func (f *runFlags) describe(ctx context.Context, j *judgedSource, out, diag io.W
 		if hasProse {
 			j.nameFindings(ctx)
 		}
+		j.offers = tryEdits(ctx, j.progress, j.decision)
 		if r.Events <= maxHintEvents {
 			j.decision.AddHints(ctx)
 		}
-		j.offers = tryEdits(ctx, j.progress, j.decision)
 	}
 	if err := f.writeReport(ctx, j, diag); err != nil {
 		return err

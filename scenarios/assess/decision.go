@@ -29,11 +29,12 @@ type Decision struct {
 	// Caveats covers all runs but those under wrong lines.
 	Caveats diagnose.Caveats
 
-	described *Run
-	slow      *Run   // without its result; nil unless there was a slow run
-	tried     []*Run // all runs of an edited runbook; nil for any other
-	tally     Tally
-	outcomes  []*outcome
+	described  *Run
+	slow       *Run   // without its result; nil unless there was a slow run
+	tried      []*Run // all runs of an edited runbook; nil for any other
+	isRemedied bool   // a remedy makes every failed run pass
+	tally      Tally
+	outcomes   []*outcome
 }
 
 // Failure is the runs that fail in one way.
@@ -199,22 +200,23 @@ func lastLine(s *format.Scenario) (line int) {
 }
 
 // AddHints says, for the first run of each failure, how that depends on the schedule. It repeats those runs a few times.
+//
+// If [Plan.Remedy] has removed every failure, only the described run is repeated.
 func (d *Decision) AddHints(ctx context.Context) {
 	defaultPasses := d.First.Seed == nil && !d.Plan.Fails(d.First)
 	for _, f := range d.Failures {
 		if x := f.First; x.Steps != nil {
-			x.addHint(ctx, defaultPasses && x.Seed != nil)
+			if relied := x.Diagnosis.Reliance(); relied != nil {
+				x.Problem = runner.AtLine(relied.Line) + relied.Sentence + " " + wording.Capitalized(x.Problem)
+			}
+			if !x.IsSlow() && (x == d.described || !d.isRemedied) {
+				x.addHint(ctx, defaultPasses && x.Seed != nil)
+			}
 		}
 	}
 }
 
 func (x *Run) addHint(ctx context.Context, defaultPasses bool) {
-	if relied := x.Diagnosis.Reliance(); relied != nil {
-		x.Problem = runner.AtLine(relied.Line) + relied.Sentence + " " + wording.Capitalized(x.Problem)
-	}
-	if x.IsSlow() {
-		return
-	}
 	exposed := x.Exposed()
 	if exposed == x.Steps {
 		if x.Hint = x.Diagnosis.Hint(ctx, x.Steps, x.Options, defaultPasses); x.Hint != "" {

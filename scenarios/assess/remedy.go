@@ -54,6 +54,7 @@ func (p *Plan) Remedy(ctx context.Context, d *Decision) *Remedy {
 			found = &Remedy{r.draft.Edits(), lists.Join(", and ", r.conditions...), slices.Clone(r.removed), len(r.schedules), passes}
 		}
 	}
+	d.isRemedied = found != nil && found.Passes
 	return found
 }
 
