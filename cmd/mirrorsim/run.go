@@ -160,7 +160,7 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 	return f.judge(ctx, x, out, diag)
 }
 
-// judge makes the runs of x, and describes the first one that does not pass.
+// judge makes the runs of x, and describes the worst one.
 func (f *runFlags) judge(ctx context.Context, x *source, out, diag io.Writer) (err error) {
 	defer setGCPercent(scenarioGCPercent)()
 	j := newJudgedSource(x, diag)

@@ -59,7 +59,7 @@ func (d *Decision) Add(x *Run) {
 	d.Decision.Add(x.Run)
 	d.First = cmp.Or(d.First, x)
 	d.Runs++
-	if d.Lead == x.Run {
+	if d.Lead == x.Run || d.Status == verdict.Passed && x.Steps != nil && x.Result.Origin.IsRunbook() && x.lost() > d.described.lost() {
 		d.described = x
 	}
 	if x.IsSlow() {
@@ -82,8 +82,8 @@ func (d *Decision) Add(x *Run) {
 // Fails reports whether x fails the scenario.
 func (p *Plan) Fails(x *Run) bool { return p.RuleOf(x.Run).Status() == verdict.Failed }
 
-// Described returns the run that a report describes: the first one with the worst status. A wrong line runs under another protocol, so
-// its run is never that one.
+// Described returns the run that a report describes: the first one with the worst status. Of a runbook that passes, it is the first one
+// that loses the most records. A wrong line runs under another protocol, so its run is never that one.
 func (d *Decision) Described() *Run {
 	if d.described.Steps == nil {
 		return d.First
