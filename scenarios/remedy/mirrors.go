@@ -3,6 +3,7 @@ package remedy
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/problems"
@@ -124,7 +125,7 @@ func (s situation) runMirror() (all []Proposal) {
 			}
 			all = append(all, Proposal{d.Insert(s.Line, s.spell("start", idle)), discardsNothing(m.To)})
 		case len(paused.topics) > 0:
-			all = append(all, Proposal{s.Insert(s.Line, s.spell("resume", paused)), m.To + " is meant to stay a standby"})
+			all = append(all, Proposal{s.Insert(s.Line, s.spell("resume", paused)), "the pause can end there"})
 		case len(running.topics) > 0 && s.followsAFault(s.at):
 			d := s.Insert(s.Line, s.spell("recover", running)).Insert(s.Line, running.untilState(record.Mirroring)...)
 			all = append(all, Proposal{d, "the mirror's fault has ended"})
@@ -135,6 +136,26 @@ func (s situation) runMirror() (all []Proposal) {
 
 func discardsNothing(cluster string) string {
 	return "the real clients are not on " + cluster + ", where a start discards what the source lacks"
+}
+
+// reverseStart turns round the last start, if that has made a copy of the cluster on which the file next expects to serve, and whose
+// producers still run.
+func (s situation) reverseStart() (all []Proposal) {
+	for _, x := range s.requests(func(x request) bool { return x.is(format.StartTopics) && s.concerns(x.Topics) }) {
+		goal, goalAt := s.goal(x.at)
+		writes := slices.ContainsFunc(s.running(x.mirror.To, x.Topics, x.at), func(u use) bool { return u.writes })
+		reverse := lists.Find(s.scenario.Mirrors, func(m format.Mirror) bool { return m.From == x.mirror.To && m.To == x.mirror.From })
+		if goal.On != x.mirror.To || s.lastRequest(goal.On, x.Topics[0], goalAt).at != x.at || !writes || reverse == nil {
+			continue
+		}
+		line := s.statements[x.at].line
+		d := s.Replace(line, s.spell("start", scope{reverse, x.Topics, x.All}))
+		if s.isAbsent(reverse, x.at) {
+			d = d.Insert(line, "create "+s.ref(reverse))
+		}
+		all = append(all, Proposal{d, discardsNothing(reverse.To)})
+	}
+	return all
 }
 
 // dropRefusedStep removes a request for the state that its topics have already, or the deletion of a running copy.

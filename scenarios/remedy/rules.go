@@ -26,6 +26,7 @@ type situation struct {
 var rules = []func(situation) []Proposal{
 	situation.fixDeadSource,
 	situation.dropStepForDeadSource,
+	situation.reverseStart,
 	situation.promote,
 	situation.startMissingClients,
 	situation.prepareRequest,

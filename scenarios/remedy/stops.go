@@ -62,6 +62,9 @@ func (s situation) orderFailover() (all []Proposal) {
 		case s.followsAFault(stop.at) && !f.isDown(f.from, stop.at):
 			recovered := f.inOrder(s.spell("recover", stop.scope()))
 			all = append(all, f.proposal(), Proposal{recovered, isPlanned + ", and the mirror's fault has ended"})
+		case f.isDown(f.from, stop.at):
+			closed := f.closeClients(f.inOrder(), stop.at)
+			all = append(all, f.proposal(), Proposal{closed, "you can shut those clients down before " + f.from + " returns"})
 		default:
 			all = append(all, f.proposal())
 		}

@@ -46,7 +46,11 @@ func (f failover) inOrder(first ...string) Draft {
 	}
 	d = f.closeClients(f.finishWrites(d.Insert(before, first...), check), check)
 	if check == f.stop.at {
-		d = d.Insert(stopLine, f.spell("until caught-up", f.stop.scope()))
+		if late := f.next(f.stop.at, f.checksCaughtUp); late < f.end {
+			d = f.moveStep(d, late, stopLine)
+		} else {
+			d = d.Insert(stopLine, f.spell("until caught-up", f.stop.scope()))
+		}
 	}
 	return f.startClients(d)
 }
@@ -72,14 +76,21 @@ func (f failover) ownCheck() int {
 		if _, isRequest := f.do(i).(*format.Operate); isRequest {
 			break
 		}
-		if until, ok := f.do(i).(*format.Until); ok && !until.OrGoOn {
-			check, ok := until.Cond.(format.CaughtUp)
-			if ok && isSubset(f.stop.Topics, check.Topics) {
-				return i
-			}
+		if f.checksCaughtUp(f.do(i)) {
+			return i
 		}
 	}
 	return f.stop.at
+}
+
+// checksCaughtUp reports whether a statement is an `until caught-up` for the mirror and all topics of the stop.
+func (f failover) checksCaughtUp(do any) bool {
+	until, ok := do.(*format.Until)
+	if !ok || until.OrGoOn {
+		return false
+	}
+	check, ok := until.Cond.(format.CaughtUp)
+	return ok && f.scenario.FindMirror(check.Mirror) == f.stop.mirror && isSubset(f.stop.Topics, check.Topics)
 }
 
 // moveStep takes the step at an index to before a line.
