@@ -178,7 +178,7 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *diagno
 func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *diagnose.Diagnosis) Advice {
 	first := r.Failures[0]
 	if fact := c.awaitedLoss(r, first); fact != "" && unfinished(r, first) && len(r.ViolatedProperties())+len(r.Refused) == 0 {
-		return Advice{Fix: fact + ", which may be why this step cannot finish"}
+		return Advice{Fix: fmt.Sprintf("%s, and line %d depends on that partition", fact, first.Line)}
 	}
 	if _, ok := first.Do().(format.ExactlyOnce); ok && len(r.ViolatedProperties()) == 0 {
 		return Advice{restated: exactlyOnceAdvice(r)}
