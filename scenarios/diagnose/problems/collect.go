@@ -124,6 +124,9 @@ func (c *collector) refusals() (list []Problem) {
 		}
 		p.Faults = c.run.FaultsInForceAt(x.Line)
 		p.Topics = topicsOf(result.StepAt(c.table, p.When))
+		if x.Event > 0 {
+			p.When = result.PositionOfEvent(c.table, x.Event)
+		}
 		why := c.run.WhyRefused(x)
 		p.Harm, p.Cause, p.Finding = fmt.Sprintf("`%s` %s", x.Text, outcomeOf(x.Code)), why.Fact, why.Finding
 		if i := slices.IndexFunc(c.run.Warnings, warnsOf(x)); i >= 0 && why.Fact == "" { // the review knows more causes

@@ -106,6 +106,9 @@ type Refusal struct {
 	Line int       // of the scenario
 	Text string    // the line
 	Code wire.Code // the first unexpected error of the step
+
+	// Event is the index of that error for a running producer, which can meet it during any later step. It is 0 for any other step.
+	Event uint64
 }
 
 // Refusals returns the refusals so far, in the order of the file. A step that is repeated has at most one.
@@ -121,7 +124,7 @@ func (t *Tracker) Refusals(l *layout.Layout) (list []Refusal) {
 
 // Refusal returns the refusal of the call's step with an error. The call must have a step.
 func (c *Call) Refusal(code wire.Code) Refusal {
-	return Refusal{c.Number, c.Step.Line, string(c.Step.Do.AppendText(nil)), code}
+	return Refusal{c.Number, c.Step.Line, string(c.Step.Do.AppendText(nil)), code, c.refusedAt}
 }
 
 // SameStep reports whether two refusals are of one statement.

@@ -57,6 +57,7 @@ type Call struct {
 
 	// Background marks the writes of a running producer. Its application rides out outages, so only a read-only topic counts as its Code.
 	Background bool
+	refusedAt  uint64 // the event of such a Code
 
 	through int // the client's operations up to this one belong to this call or an earlier one
 	missing int // the results that an admin's request lacks
@@ -167,7 +168,7 @@ func (t *Tracker) Observe(e *event.Event) {
 		}
 	case event.ProduceReturned:
 		if c := &t.clients[e.Node]; !c.processor {
-			c.produceReturned(typed.AsProduceReturned(e))
+			c.produceReturned(e.Index, typed.AsProduceReturned(e))
 		}
 	case event.TransactionReturned, event.GroupReturned:
 		if c := &t.clients[e.Node]; !c.processor || e.Kind == event.GroupReturned {
@@ -271,7 +272,7 @@ func (c *client) restarted() {
 }
 
 // produceReturned takes the result of a batch. An acknowledgement makes up for the earlier errors of that batch, and of no other.
-func (c *client) produceReturned(result typed.ProduceReturned) {
+func (c *client) produceReturned(index uint64, result typed.ProduceReturned) {
 	call, credited := c.operationReturned(result.Code)
 	switch {
 	case result.Code == wire.OK:
@@ -280,6 +281,9 @@ func (c *client) produceReturned(result typed.ProduceReturned) {
 		}
 	case credited:
 		c.resends.fail(result.Op, call)
+		if x := &c.calls[call]; x.Background && x.Code != wire.OK {
+			x.refusedAt = cmp.Or(x.refusedAt, index)
+		}
 	}
 }
 
