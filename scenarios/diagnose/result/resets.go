@@ -10,9 +10,9 @@ import (
 )
 
 // resetNotes describes each reset-offset step that has moved a group beyond its last commit in the partition. An operator's reset is no
-// loss, so no count shows what it has jumped over.
+// loss, so no count shows what it has jumped over. Nobody has chosen the resets of a generated scenario, so they get no note.
 func (q *inquiry) resetNotes() (notes []string) {
-	if q.timeline == nil {
+	if q.timeline == nil || q.scenario.Origin.Has(format.Generated) {
 		return nil
 	}
 	for i := range q.ofPart {
@@ -35,10 +35,11 @@ func (q *inquiry) resetBehind(stored *entry) *step {
 		return nil
 	}
 	return q.steps.Last(stored.Moment, func(s *step) bool {
-		switch s.Do.(type) {
-		case *format.ResetOffset, *format.ResetOffsetWithEpoch:
-			return true
+		reset, _ := s.Do.(*format.ResetOffset)
+		if a, ok := s.Do.(*format.ResetOffsetWithEpoch); ok {
+			reset = &a.ResetOffset
 		}
-		return false
+		return reset != nil && reset.Client == q.names.Node(stored.Group) && reset.To == stored.To &&
+			offsetInquiry{inquiry: q, cluster: stored.Cluster}.isPartitionOrAll(reset.Partition)
 	})
 }
