@@ -293,7 +293,7 @@ func consequences(followers []problems.Problem) string {
 	for _, p := range followers {
 		switch {
 		case p.Kind == problems.Loss && p.Line > 0 && slices.Contains(losses, wording.Sentence(p.Harm)): // other records, of another cause
-			losses = append(losses, fmt.Sprintf("Line %d has lost as many more.", p.Line))
+			losses = append(losses, fmt.Sprintf("%s (others, through line %d).", p.Harm, p.Line))
 		case p.Kind == problems.Loss:
 			losses = append(losses, wording.Sentence(p.Harm))
 		case p.Kind == problems.Violation:
