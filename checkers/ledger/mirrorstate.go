@@ -101,10 +101,12 @@ func (m *MirrorState) commit(state record.State) {
 func (m *MirrorState) allowWrites() { m.committed = false }
 
 // removeEntry applies the tombstone of a state. What is stored under that name later is another mirror's, so it gets a new number.
+// The states that other mirrors have stored can still take effect.
 func (m *MirrorState) removeEntry(x *MirrorEntry, number int) {
 	*x = MirrorEntry{Mirror: x.Mirror, Number: number, Position: x.Position, ended: true, positionEnded: x.positionEnded}
 	x.Position.Run = -1 // its own tombstone may never come, and the next entry numbers its runs afresh
-	m.proposed, m.State, m.committed = nil, record.Unknown, false
+	m.proposed = slices.DeleteFunc(slices.Clone(m.proposed), func(p proposal) bool { return p.stored.Mirror == x.Mirror })
+	m.State, m.committed = record.Unknown, false
 	for i := range m.Mirrors {
 		if m.Mirrors[i].state != record.Unknown {
 			m.State = m.Mirrors[i].state
