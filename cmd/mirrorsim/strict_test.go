@@ -199,7 +199,7 @@ func TestVerifyIsInconclusiveOnAnUndecidedRun(t *testing.T) {
 		fixed.SetDiagnosis(&diagnose.Diagnosis{Result: &runner.Result{}})
 		fixed.SetCauses(&explain.Verdict{Result: plain.Diagnosis})
 		for _, x := range []*assess.Run{plain, fixed} {
-			rep, judged := verified{AllowKnown: x.Causes != nil}, newScenarioRuns(plan, newStatusLine(io.Discard, ""))
+			rep, judged := verified{AllowKnown: x.Causes != nil}, newScenarioRuns(plan, newStatusLine(io.Discard, ""), false)
 			judged.add(x)
 			noError(t, rep.addScenario(t.Context(), io.Discard, judged, &verifyFlags{}))
 			if err := rep.conclude(io.Discard, 1, false, false); !errors.Is(err, want) {

@@ -268,7 +268,7 @@ func (rep *verified) verifyScenario(
 		return together("inject", "random faults need seeds", "with --seeds N")
 	}
 	defer setGCPercent(scenarioGCPercent)()
-	runs := newScenarioRuns(plan, newStatusLine(f.diag, name))
+	runs := newScenarioRuns(plan, newStatusLine(f.diag, name), rep.summary != nil)
 	if err := runPlan(ctx, runs.progress, plan, true, runs.add); err != nil && ctx.Err() == nil {
 		return err
 	}

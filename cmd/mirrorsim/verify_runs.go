@@ -23,16 +23,18 @@ type scenarioRuns struct {
 	advice   map[*assess.Run]*explain.Verdict // what further runs have shown about the first run of a failure
 	progress *statusLine
 
+	summarized bool // the scenario is listed only if it needs attention
+
 	failed  []*verifyFailed               // one for each failed run
 	leading map[*assess.Run]*verifyFailed // those of the first run of each failure
 	skipped []*assess.Run                 // wrong lines
-	warned  []*assess.Run                 // the runs of a built-in scenario that have warnings
+	warned  []*assess.Run                 // the runs that have warnings, if the scenario is summarized
 	passed  verifyCaveats
 	leaders explain.LeaderTally
 }
 
-func newScenarioRuns(plan assess.Plan, progress *statusLine) *scenarioRuns {
-	r := &scenarioRuns{Plan: plan, progress: progress, leading: map[*assess.Run]*verifyFailed{}}
+func newScenarioRuns(plan assess.Plan, progress *statusLine, summarized bool) *scenarioRuns {
+	r := &scenarioRuns{Plan: plan, progress: progress, summarized: summarized, leading: map[*assess.Run]*verifyFailed{}}
 	r.decision = r.Judge()
 	return r
 }
@@ -48,7 +50,7 @@ func (r *scenarioRuns) add(x *assess.Run) {
 	case isFile(r.Name) && x.Wrong == nil:
 		r.passed.keepResultOf(x)
 	}
-	if !isFile(r.Name) && len(x.Warnings) > 0 {
+	if r.summarized && len(x.Warnings) > 0 {
 		r.warned = append(r.warned, x)
 	}
 	if r.Design.Config.Leader != nil && x.Causes != nil {
