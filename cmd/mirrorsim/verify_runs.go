@@ -96,7 +96,7 @@ func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scena
 		table = nil
 	}
 	fmt.Fprint(out, findingLines, printer.Decision(runs.decision, runs.advice))
-	fmt.Fprint(out, report.Passed(table, caveats.acceptedWaits), caveats.offers.text())
+	fmt.Fprint(out, report.Passed(table, caveats.acceptedWaits), caveats.text())
 	caveats.print(out, rep.Runs-before.Runs, rep.Known-before.Known, len(runs.failed), &runs.leaders)
 	if notice := seedNotice(&runs.Plan, runs.decision.First); notice != "" {
 		fmt.Fprint(out, "  ", notice)
