@@ -145,7 +145,7 @@ produce p A/t-0 1
 	b.expect("#state td", `a0 leader .* 0-1@0\sstart 0, end 2, HW 1, LSO 1 .*a1 follower .* 0@0\s`)
 	b.expect("#state p", "network partition between a1 and all other nodes")
 
-	// The advice of an unfinished step is code wherever it is shown.
+	// A statement in the cause of an unfinished step is code wherever it is shown.
 	s, err = testcase.Parse("outage", []byte(`scenario outage
 cluster A brokers=1
 cluster B brokers=1
@@ -164,8 +164,8 @@ until state B/t-0=MIRRORING within 1s
 	page, _ = render(t, s, options(t, s, "aligned"))
 	b.open(page)
 	b.do(chromedp.Click("#events tr.violation"))
-	b.expect("#now code, #events code", "(start t in m recover t in m ?){2}$")
-	b.expect("#summary pre.problem", "`recover t in m`")
+	b.expect("#now code, #events code", "(start t in m ?){2}$")
+	b.expect("#summary pre.problem", "`start t in m`")
 }
 
 // axisLabels is a script that moves the cursor through the run at every zoom, and returns the time axis of each view.
