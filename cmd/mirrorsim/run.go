@@ -37,7 +37,7 @@ SCENARIO is a file or a name from "mirrorsim scenarios list". The default is F1,
 A file without an "origin" line is a runbook. It passes only if its steps ran as written, with no harm that it does not accept.
 It runs on the default schedule, in which messages arrive in order and on time, in a slow run, in which mirrors and consumers lag
 before a planned stop, and under 20 seeds, which are random but repeatable schedules. The report and the output files
-describe the first run with the worst result.
+describe the first run with the worst result. Of a runbook that passes, that is the run which loses the most records.
 A built-in, generated or minimized scenario runs once, and fails only by a violated property or by its own lines.
 Several scenarios are reported as with --quiet, and the last line has the worst verdict.
 
