@@ -6,9 +6,6 @@ import "mirrorsim/scenarios/format"
 // Parse is [format.Parse] for such a scenario.
 func Parse(file string, src []byte) (*format.Scenario, error) { return marked(format.Parse(file, src)) }
 
-// ReadFile is [format.ReadFile] for such a scenario.
-func ReadFile(path string) (*format.Scenario, error) { return marked(format.ReadFile(path)) }
-
 func marked(s *format.Scenario, err error) (*format.Scenario, error) {
 	if err == nil {
 		s.Origin |= format.TestCase
