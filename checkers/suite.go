@@ -63,6 +63,9 @@ func NewSuite(t ledger.Topology, ids ...string) (*Suite, error) {
 	return s, nil
 }
 
+// KeepEveryViolation lifts the bound of [property.KeptViolations]. Call it before the first event.
+func (s *Suite) KeepEveryViolation() { s.tally.KeepAll() }
+
 // Observe takes in the next event of the history and judges it.
 func (s *Suite) Observe(e *event.Event) {
 	e = failover.Stamp(s.ledger, e)

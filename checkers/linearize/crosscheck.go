@@ -16,7 +16,10 @@ import (
 // Each object's history is judged in windows. They are limited in size and not in search time, so that a verdict does not
 // depend on the machine.
 type CrossCheck struct {
-	Topology   ledger.Topology
+	Topology ledger.Topology
+	// KeepsEveryViolation lifts the bound of [property.KeptViolations] on the verdict.
+	KeepsEveryViolation bool
+
 	partitions []*partition            // in the order in which they were first seen
 	byName     map[uint32][]*partition // the same, by id.Partition.Word
 	entries    []*crossEntry
@@ -122,7 +125,10 @@ func (c *CrossCheck) Finish(end uint64) ([]Anomaly, CrossCounts) {
 func (c *CrossCheck) Verdict(end uint64) (property.Verdict, CrossCounts) {
 	anomalies, counts := c.Finish(end)
 	v := property.Verdict{Property: property.Crossed.String(), Occasions: counts.Windows, Count: uint64(len(anomalies))}
-	for _, a := range anomalies[:min(len(anomalies), property.KeptViolations)] {
+	if !c.KeepsEveryViolation {
+		anomalies = anomalies[:min(len(anomalies), property.KeptViolations)]
+	}
+	for _, a := range anomalies {
 		harm := property.Hazard
 		if a.log {
 			harm = property.ConsumersAffected

@@ -21,6 +21,7 @@ type trial struct {
 	results    map[protocol.Config]*diagnose.Diagnosis
 	mechanisms map[failureUnder]mechanisms
 	limits     map[failureUnder]*mechanism.Limit
+	unabridged *trial              // the same with every violation kept; nil until a run has dropped some
 	hung       *diagnose.Diagnosis // a run in which a leader under test gave no answer; it shows no failure, but proves no fix
 	err        error               // the first error; every later run is then empty
 }

@@ -59,7 +59,7 @@ func (f Finding) String() string {
 		return f.Label()
 	}
 	if f.Limit {
-		return f.Name + ": " + f.Title + " (a limit of hardened, with no fix)"
+		return f.Name + ": " + f.Title + " (" + limitClause(f.Name) + ")"
 	}
 	if findings.FixedUpstream(f.Name) {
 		return f.Name + ": " + f.Title + " (fixed upstream)"

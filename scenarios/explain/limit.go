@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -16,8 +17,7 @@ import (
 // also fail under plain hardened. That leaves a failure with a fix to its finding, and one that needs the user's changes to the user.
 func (c *inquiry) limitBehind(ctx context.Context, config protocol.Config, p runner.Problem) *mechanism.Limit {
 	plainHardened := allFixes(c.published, nil).on(c.published)
-	if !mechanism.LimitViolates(p.Property) || !c.trial.shows(ctx, plainHardened, p) ||
-		dropsViolations(c.run(ctx, config).Result, p.Property) {
+	if !mechanism.LimitViolates(p.Property) || !c.trial.shows(ctx, plainHardened, p) || c.hidesAnotherCause(ctx, config, p) {
 		return nil
 	}
 	key := failureUnder{config, p.Property, p.Identity}
@@ -31,6 +31,22 @@ func (c *inquiry) limitBehind(ctx context.Context, config protocol.Config, p run
 func (c *inquiry) shows(ctx context.Context, config protocol.Config, p runner.Problem) bool {
 	first, found := c.run(ctx, config).Find(p.Property, p.Group)
 	return found && c.limitOfGroup(ctx, config, first) == nil
+}
+
+// hidesAnotherCause reports whether the run under config lists only some violations of p's property, and not all of them are limits.
+func (c *inquiry) hidesAnotherCause(ctx context.Context, config protocol.Config, p runner.Problem) bool {
+	if c.options.EveryViolation || !dropsViolations(c.run(ctx, config).Result, p.Property) {
+		return false
+	}
+	if c.unabridged == nil {
+		c.unabridged = newTrial(c.scenario, c.options)
+		c.unabridged.options.EveryViolation = true
+	}
+	whole := *c
+	whole.trial = c.unabridged
+	_, found := whole.otherThanLimit(ctx, config, p, anyGroup)
+	c.err = cmp.Or(c.err, whole.err)
+	return found
 }
 
 // dropsViolations reports whether the run may have violations of the property that its verdict does not list.
@@ -109,4 +125,14 @@ func (c *inquiry) explainLimit(ctx context.Context, o shrink.ShrinkOptions, p ru
 
 func describeLimit(l *mechanism.Limit) Finding {
 	return Finding{Name: l.Name, Title: l.Title, Harm: l.Harm, Limit: true}
+}
+
+// limitClause says why a limit is outside the promise of hardened.
+func limitClause(name string) string {
+	for _, l := range mechanism.Limits() {
+		if l.Name == name && l.Breaks != nil {
+			return "hardened assumes that " + l.Breaks.Text
+		}
+	}
+	return "a limit of hardened, with no fix"
 }

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/checkers/property"
 	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/format"
@@ -179,5 +181,40 @@ func TestAViolationWithoutTheMechanismIsNoLimit(t *testing.T) {
 		if limit := must(mechanism.LimitBehind(s, trial.optionsFor(t.Context(), d.Config), problems[0])); limit != nil {
 			t.Errorf("%s: %v is taken for %s", name, problems[0], limit.Name)
 		}
+	}
+}
+
+// manyPartitions returns both-compacted-after-expiry with more partitions than a verdict keeps violations. The cleaner of the last one
+// gets the given options.
+func manyPartitions(lastCleaner string) *format.Scenario {
+	const partitions = property.KeptViolations + 2
+	var text strings.Builder
+	for line := range strings.Lines(string(must(os.ReadFile(limitsDir + "/both-compacted-after-expiry.scn")))) {
+		if !strings.Contains(line, "/t-0") {
+			text.WriteString(strings.Replace(line, "partitions=1", fmt.Sprint("partitions=", partitions), 1))
+			continue
+		}
+		for i := range partitions {
+			if i == partitions-1 {
+				line = strings.Replace(line, " keep=1,2,3", lastCleaner, 1)
+			}
+			text.WriteString(strings.Replace(line, "/t-0", fmt.Sprint("/t-", i), 1))
+		}
+	}
+	return must(testcase.Parse("many", []byte(text.String())))
+}
+
+func TestALimitIsKnownAmongMoreViolationsThanAreKept(t *testing.T) {
+	s, d := manyPartitions(" keep=1,2,3"), design("hardened")
+	if r := must(runner.Run(s, runner.Options{Protocol: d.Config})); !dropsViolations(r, "promotion-keeps") {
+		t.Fatalf("the run drops no violation: %s", r.Summary())
+	}
+	requireOnlyLimit(t, classified(t, s, d), "both-compacted-after-expiry")
+}
+
+// The option lets the last partition's cleaner remove the value at the failover before it has expired.
+func TestALimitHidesNoViolationThatIsNotKept(t *testing.T) {
+	if v := classified(t, manyPartitions(""), design("hardened", "failover-compaction=across")); v.New == nil {
+		t.Errorf("only %v is reported", v.Findings)
 	}
 }

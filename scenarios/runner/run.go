@@ -46,6 +46,8 @@ type Options struct {
 	Tap sim.Tap
 	// EveryPoll simulates the idle fetches, as a run with a leader under test does, so that the work of the two can be compared.
 	EveryPoll bool
+	// EveryViolation keeps all distinct violations of a property in its verdict, and not only the first few.
+	EveryViolation bool
 	// LagAt, unless it is 0, limits the lag of a slow run to that of one of its [Result.Relied], whose Stop it is.
 	LagAt int
 	// Lean leaves out coverage, the outside view and its read-back, as an exploration does.
@@ -168,6 +170,10 @@ func (r *Execution) Boot() error {
 	w.invariants = startInvariants(r.Options.Invariants)
 	if r.Options.CrossCheck {
 		w.cross = linearize.NewCrossCheck(topology)
+		w.cross.KeepsEveryViolation = r.Options.EveryViolation
+	}
+	if r.Options.EveryViolation {
+		suite.KeepEveryViolation()
 	}
 	disks, past := r.initialDisks()
 	for _, x := range r.Scenario.Initial.Offsets {

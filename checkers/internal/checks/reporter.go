@@ -11,6 +11,7 @@ import (
 type Reporter struct {
 	rows     [property.Count]row
 	selected [property.Count]bool
+	keepsAll bool // and not only property.KeptViolations of each property
 
 	unlocated bool // a violation was kept since the last call of Tally.Locate
 }
@@ -46,7 +47,7 @@ func (r *Reporter) Violated(p property.ID, v property.Violation) {
 	x := &r.rows[p]
 	x.violated++
 	x.last = counted
-	if !r.selected[p] || len(x.kept) == property.KeptViolations {
+	if !r.selected[p] || len(x.kept) == property.KeptViolations && !r.keepsAll {
 		return
 	}
 	if slices.ContainsFunc(x.kept, func(k property.Violation) bool { return k.Sentence == v.Sentence && k.Detail == v.Detail }) {

@@ -33,6 +33,9 @@ func (r *Tally) Select(ids []string) error {
 	return nil
 }
 
+// KeepAll lifts the bound on the violations that are kept.
+func (r *Tally) KeepAll() { r.keepsAll = true }
+
 // Selected reports whether p is watched.
 func (r *Tally) Selected(p property.ID) bool { return r.selected[p] }
 

@@ -73,7 +73,7 @@ var fieldRules = []rule{
 		Metadata.ledger Logs.ledger Clients.ledger Groups.ledger Histories.ledger Mirrors.ledger Production.ledger
 		Records.ledger Accounting.ledger`},
 	{omitted, "the same in every world of a search", `
-		Ledger.Topology Ledger.Clusters nodeState.Cluster Suite.byKind Suite.unjudged Reporter.selected`},
+		Ledger.Topology Ledger.Clusters nodeState.Cluster Suite.byKind Suite.unjudged Reporter.selected Reporter.keepsAll`},
 	{omitted, "set when the run ends, and no world is compared after that", `
 		Suite.finished Suite.lived Suite.accepted`},
 	{omitted, "written and read within one step of the world", `

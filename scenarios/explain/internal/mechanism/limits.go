@@ -12,7 +12,8 @@ import (
 type Limit struct {
 	Name       string // of its scenario in scenarios/corpus/limits
 	Title      string
-	Harm       string // as in format.Finding
+	Harm       string      // as in format.Finding
+	Breaks     *Assumption // nil if the scenario argues that brokers cannot avoid it
 	properties []string
 	evidence   fact
 }
@@ -22,6 +23,7 @@ var limits = []Limit{
 		Name:       "both-compacted-after-expiry",
 		Title:      "A key that both clusters have compacted is lost by an early promotion",
 		Harm:       "loss",
+		Breaks:     &withinDeleteRetention,
 		properties: []string{"promotion-keeps", "electable-complete"},
 		evidence:   forEachNamedRecord((*scene).compactedOnBothClusters),
 	},
@@ -34,13 +36,15 @@ var limits = []Limit{
 			forEachNamedRecord((*scene).survivesOnOneReplica)),
 	},
 	{
-		Name:  "replica-misses-an-expired-marker",
-		Title: "A replica that misses an expired transaction marker blocks or misleads read_committed consumers",
-		Harm:  "consumers",
+		Name:   "replica-misses-an-expired-marker",
+		Title:  "A replica that misses an expired transaction marker blocks or misleads read_committed consumers",
+		Harm:   "consumers",
+		Breaks: &withinDeleteRetention,
 		properties: []string{
 			"client-records", "client-transactions", "consumer-progress", "electable-complete", "group-offset", "no-open-transaction",
-			"promotion-keeps"},
+			"promotion-keeps", "loss-accounted"},
 		evidence: either(
+			all(shows(symptom.LostCommit), (*scene).truncatesExpiredCommit),
 			all(shows(symptom.StuckLastStableOffset), violates("client-records", "client-transactions"), (*scene).readEndsAtMissedMarker),
 			all(shows(symptom.StuckLastStableOffset), (*scene).leaderLacksMarker),
 			all(shows(symptom.OpenTransaction), (*scene).transactionMissedMarker),
@@ -52,6 +56,7 @@ var limits = []Limit{
 		Name:       "initial-state-shared-epoch",
 		Title:      "A refill mixes two clusters' batches of one leader epoch",
 		Harm:       "divergence",
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"log-matching"},
 		evidence:   all(shows(symptom.WrongRefill), (*scene).initialLogsShareNamedEpoch),
 	},
@@ -110,6 +115,7 @@ var limits = []Limit{
 		Name:       "migration-sync-overtaken",
 		Title:      "A delayed or stale response from an unmodified source restores older metadata",
 		Harm:       "bookkeeping",
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"metadata-sync"},
 		evidence: all((*scene).hasUnmodifiedSource, either(
 			all(shows(symptom.OutdatedSync), (*scene).writesWhatItRead,
@@ -120,6 +126,7 @@ var limits = []Limit{
 		Name:       "migration-source-without-a-leader",
 		Title:      "An unmodified source keeps Kafka's bug that leaves a partition without a leader",
 		Harm:       "unavailable",
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"isr-heals", "reaches-desired", "lag-drains", "consumer-progress", "becomes-writable", "fault-isolation"},
 		evidence: either(
 			(*scene).lostLeaderOnUnmodifiedCluster,
@@ -129,6 +136,7 @@ var limits = []Limit{
 		Name:       "migration-lme-in-own-epoch",
 		Title:      "After an unclean election, the copy of an unmodified source cannot be aligned again",
 		Harm:       "unavailable",
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"reaches-desired", "lag-drains"},
 		evidence:   all((*scene).awaitsConfirmingFetch, (*scene).asksUnmodifiedSourceForOwnEpoch),
 	},
@@ -136,6 +144,7 @@ var limits = []Limit{
 		Name:       "divergence-below-the-log-start",
 		Title:      "In an unmodified cluster, a follower misses a divergence among deleted records, and keeps their producer state",
 		Harm:       "consumers",
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"cross-check", "loss-accounted", "consumer-progress"},
 		evidence:   all((*scene).onUnmodifiedCluster, either((*scene).acknowledgesUntruncatedWrite, hangingTransaction)),
 	},
@@ -143,6 +152,7 @@ var limits = []Limit{
 		Name:       "migration-follower-starts-above-a-record",
 		Title:      "After an unclean election in an unmodified cluster, a follower with an empty log skips new records",
 		Harm:       "loss",
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"electable-complete", "durability", "linearizable-log", "loss-accounted"},
 		evidence:   all((*scene).onUnmodifiedCluster, either((*scene).resumesAboveNamedOffset, (*scene).fetchesAboveNamedOffset)),
 	},
@@ -150,6 +160,7 @@ var limits = []Limit{
 		Name:       "refused-isr-change-arrives-late",
 		Title:      "In an unmodified cluster, a late copy of a refused AlterPartition request adds a lagging replica to the ISR",
 		Harm:       "loss",
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"durability", "electable-complete", "linearizable-log", "loss-accounted", "cross-check", "client-records"},
 		evidence:   all(lossOnElection, (*scene).onUnmodifiedCluster, (*scene).joinsByRefusedRequest),
 	},
@@ -157,6 +168,7 @@ var limits = []Limit{
 		Name:       "abort-lost-in-an-unclean-election",
 		Title:      "In an unmodified cluster, an unclean election commits a record that a replica compacts away as aborted",
 		Harm:       "loss",
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"electable-complete"},
 		evidence:   all((*scene).onUnmodifiedCluster, forEachNamedRecord((*scene).compactedUnderLostAbort)),
 	},
@@ -164,6 +176,7 @@ var limits = []Limit{
 		Name:       "follower-rejoins-with-a-gap",
 		Title:      "In an unmodified cluster, a follower rejoins the ISR without a record that it compacted away before an unclean election",
 		Harm:       "loss",
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"loss-accounted"},
 		evidence:   all((*scene).onUnmodifiedCluster, forEachNamedRecord((*scene).compactedForLostSuccessor)),
 	},
@@ -188,7 +201,8 @@ func LimitBehind(s *format.Scenario, o runner.Options, p runner.Problem) (*Limit
 
 func (s *scene) limit() *Limit {
 	for i := range limits {
-		if l := &limits[i]; slices.Contains(l.properties, s.property) && l.evidence(s) {
+		l := &limits[i]
+		if slices.Contains(l.properties, s.property) && (l.Breaks == nil || l.Breaks.isBroken(s)) && l.evidence(s) {
 			return l
 		}
 	}

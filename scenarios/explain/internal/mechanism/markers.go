@@ -84,6 +84,24 @@ func (s *scene) missedMarker(broker test, stable int64) bool {
 	})
 }
 
+// truncatesExpiredCommit: the violated cluster had the COMMIT marker of the named batch, and truncated it after it had expired on another
+// cluster. That cluster could no longer show that the logs share the marker, or send it again.
+func (s *scene) truncatesExpiredCommit() bool {
+	write := s.here.last(kind(event.Appended), writesOffset(s.offset()))
+	if write == nil {
+		return false
+	}
+	marker := s.here.after(write).first(endsTransactionOf(typed.AsAppended(write).Batch))
+	if !isMarker(marker, record.Commit) {
+		return false
+	}
+	offset := typed.AsAppended(marker).BaseOffset
+	cut := s.here.after(marker).last(truncationOf(offset))
+	return cut != nil && s.history.before(cut).has(compactionOf(offset), expiry, func(e *event.Event) bool {
+		return e.Partition == s.partition && s.clusterOf(e.Node) != s.cluster
+	})
+}
+
 // expiry selects the compactions that name their offsets. A cleaner that chooses by key never removes a marker.
 var expiry = is(func(batch typed.Compacted) bool { return !batch.ByKey })
 

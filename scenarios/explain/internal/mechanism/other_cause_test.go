@@ -52,6 +52,7 @@ const (
 	rejoinsWithGap           = "follower-rejoins-with-a-gap"
 	heldWrite                = "sync-write-held-by-the-network"
 	promotedAfterMissedAbort = "variants/replica-leads-after-one-that-missed-an-abort"
+	expiredCommit            = "variants/replica-truncates-a-commit-that-has-expired"
 	refilledWithoutMarker    = "variants/replica-spreads-an-open-transaction-by-a-refill"
 )
 
@@ -101,6 +102,8 @@ var otherCausesOfLimits = map[string][]otherCause{
 		{"variants/replica-commits-what-its-leader-compacted", "electable-complete", "the cleaner removes a committed record", byKey},
 		{promotedAfterMissedAbort, "promotion-keeps", "the cleaner removes a committed record", everyMarker(record.Abort, record.Commit)},
 		{promotedAfterMissedAbort, "promotion-keeps", "the former leader skips a marker that exists", byKey},
+		{expiredCommit, "loss-accounted", "the failback truncates a marker that the source still has", withoutOn("B", kind(event.Compacted))},
+		{expiredCommit, "loss-accounted", "the marker is lost without a truncation", without(kind(event.Truncated))},
 		{refilledWithoutMarker, "consumer-progress", "the leader is stuck although it has not refilled the batch",
 			without(kind(event.Refilled))},
 		{refilledWithoutMarker, "consumer-progress", "the leader has refilled another batch",
@@ -167,6 +170,8 @@ var otherCausesOfLimits = map[string][]otherCause{
 			without(kind(event.StartMoved))},
 		{"variants/divergence-hides-a-marker", "consumer-progress", "the transaction gets no marker, and the divergence hides another's",
 			without(is(func(write typed.Appended) bool { return !write.Batch.IsData() && write.Batch.ProducerID == 0 }))},
+		{"variants/divergence-of-a-deposed-leader", "consumer-progress", "the deposed leader skips a marker that its successor still has",
+			without(kind(event.StartMoved))},
 		{"divergence-below-the-log-start", "cross-check", "the leader overlooks the divergence while it still has the offset",
 			func(s *scene) {
 				deletion := s.here.first(kind(event.StartMoved))

@@ -216,7 +216,7 @@ func (s *scene) hangsOnDisplacedMarker() bool {
 	later := s.here.after(begun)
 	return later.has(ownWrite, isMarker, func(marker *event.Event) bool {
 		offset := typed.AsAppended(marker).BaseOffset
-		return later.before(marker).has(writesOffset(offset), s.byBlamedBroker, func(kept *event.Event) bool {
+		return later.has(writesOffset(offset), s.byBlamedBroker, func(kept *event.Event) bool {
 			return !isMarker(kept) && s.missesDeletedDivergence(kept.Node, offset)
 		})
 	})
@@ -225,13 +225,19 @@ func (s *scene) hangsOnDisplacedMarker() bool {
 // missesDeletedDivergence reports whether a later leader has written another batch at an offset that the broker has, and had deleted
 // that offset before the broker fetched from it. The broker has not truncated it.
 func (s *scene) missesDeletedDivergence(broker id.Node, offset int64) bool {
-	later := s.here.after(s.here.last(by(broker), writesOffset(offset)))
-	replaced := later.first(ownWrite, writesOffset(offset))
-	if replaced == nil || later.has(by(broker), truncationOf(offset)) {
+	kept := s.here.last(by(broker), writesOffset(offset))
+	if kept == nil || s.here.after(kept).has(by(broker), truncationOf(offset)) {
 		return false
 	}
+	replaced := s.here.first(ownWrite, writesOffset(offset), func(e *event.Event) bool { // a deposed leader may write last
+		return e.Index > kept.Index || typed.AsAppended(e).BatchEpoch > typed.AsAppended(kept).BatchEpoch
+	})
+	if replaced == nil {
+		return false
+	}
+	later := s.here.after(replaced)
 	deleted := later.first(by(replaced.Node), is(func(move typed.StartMoved) bool { return move.LogStart > offset }))
-	return deleted != nil && !later.after(replaced).before(deleted).has(by(replaced.Node), acceptedFetchOf(broker))
+	return deleted != nil && !later.before(deleted).has(by(replaced.Node), acceptedFetchOf(broker))
 }
 
 // keepsDeletedTransaction: the named broker had deleted the first batch of the open transaction when another broker truncated that
