@@ -84,6 +84,8 @@ func (c *Controller) bumpLeaderEpoch(q request, req *wire.BumpLeaderEpochRequest
 		res.Code = wire.NotLeaderOrFollower
 	case req.Minimum <= p.LeaderEpoch:
 		res.LeaderEpoch = p.LeaderEpoch
+	case c.spec.Config.FencesBumps() && req.LeaderEpoch != p.LeaderEpoch: // a stop may have chosen its epoch without knowing of this one
+		res.Code = wire.FencedLeaderEpoch
 	default:
 		n := changed(p, event.EpochBump)
 		n.LeaderEpoch = req.Minimum

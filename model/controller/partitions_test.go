@@ -54,6 +54,17 @@ func TestAlterPartition(t *testing.T) {
 }
 
 // A bump raises the leader epoch to max(current, minimum); the leader and the ISR stay.
+func TestBumpOfAnEarlierLeaderEpochIsFenced(t *testing.T) {
+	r := active(t, plain(false, a, b), "stop-bump=own-era")
+	call[*wire.BumpLeaderEpochResponse](r, a, x, bump(12))
+	equal(t, "a repeat", call[*wire.BumpLeaderEpochResponse](r, a, x, bump(12)).Code, wire.OK)
+	equal(t, "a late bump", call[*wire.BumpLeaderEpochResponse](r, a, x, bump(20)).Code, wire.FencedLeaderEpoch)
+	equal(t, "registration", r.registration(), "a@12 [ab] 1 bump")
+	current := bump(20)
+	current.LeaderEpoch = 12
+	equal(t, "its retry", call[*wire.BumpLeaderEpochResponse](r, a, x, current).LeaderEpoch, int32(20))
+}
+
 func TestBumpLeaderEpoch(t *testing.T) {
 	for _, test := range []struct {
 		name  string

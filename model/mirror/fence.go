@@ -58,7 +58,7 @@ func (l leader) requestBump(b bumper) {
 		b.bumped(l)
 		return
 	}
-	l.send(l.Controller, &wire.BumpLeaderEpochRequest{Partition: l.id, Minimum: l.bumps.awaited, Correlation: l.request(l.Controller)})
+	l.send(l.Controller, l.replica.BumpRequest(l.bumps.awaited, l.request(l.Controller), l.Env))
 }
 
 func (l leader) bumpVisible() bool { return l.Config.BumpSeen(l.epoch(), l.bumps.awaited) }
@@ -81,6 +81,9 @@ func (m *Manager) Bumped(res *wire.BumpLeaderEpochResponse, env *replica.Env) {
 // epochChanged handles a new leader epoch under the same leader. The activity continues and the fetcher restarts.
 func (l leader) epochChanged() {
 	l.bumps.background = 0
+	if l.state == record.Stopping && l.Config.FencesBumps() {
+		l.stopFetcher() // the new epoch is in the epoch cache, so a mirrored batch would replace the entry of the batches before it
+	}
 	if sourceEpoch := l.fetcher.epoch; l.fetcher.running {
 		l.stopFetcher()
 		l.startFetcher()
@@ -115,7 +118,7 @@ func (l leader) keepAhead(sourceEpoch int32) {
 	}
 	l.bumps.background, l.bumps.awaited = target, max(l.bumps.awaited, target)
 	if l.Controller != id.None {
-		l.send(l.Controller, &wire.BumpLeaderEpochRequest{Partition: l.id, Minimum: target, Correlation: l.manager.nextCorrelation()})
+		l.send(l.Controller, l.replica.BumpRequest(target, l.manager.nextCorrelation(), l.Env))
 	}
 }
 

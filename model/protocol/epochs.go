@@ -23,8 +23,13 @@ func (StopBump) decision() Decision {
 		option("if-not-above", "As above-log, but no bump if the leader epoch is already above the latest one in the epoch cache."),
 		option("own-era", "The start of a range reserved for this cluster: n * 2^20 + cluster * 2^16, where each run of a stop raises "+
 			"n, up to 2,047, also above a bump that is still in flight. No two promoted clusters write in the same epoch. Epochs can "+
-			"still collide, as with equal cluster numbers, so the source also compares the last batches of each mirror with its own."))
+			"still collide, as with equal cluster numbers, so the source also compares the last batches of each mirror with its own. "+
+			"The controller accepts a bump only in the leader epoch in which it was sent, and a new epoch ends a stopping leader's fetcher."))
 }
+
+// FencesBumps reports whether a bump takes effect only in the leader epoch in which it was sent, and whether a new epoch during STOPPING
+// ends the fetcher (stop-bump=own-era).
+func (c *Config) FencesBumps() bool { return c.bumpOption() == BumpToOwnEra }
 
 // ComparesMirrorTail reports whether a mirror's fetch carries its last batches (stop-bump=own-era). That needs an exact copy.
 func (c *Config) ComparesMirrorTail() bool {

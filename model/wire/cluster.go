@@ -28,6 +28,7 @@ type AlterPartitionResponse struct {
 // One that is answered late, or sent twice, finds the epoch there already, and succeeds.
 type BumpLeaderEpochRequest struct {
 	Partition   id.Partition
+	LeaderEpoch int32 // the sender's, under stop-bump=own-era; a bump takes effect only in that epoch
 	Minimum     int32
 	Correlation uint32
 }

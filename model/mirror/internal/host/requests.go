@@ -36,7 +36,7 @@ func (p partition) attempt(c *call) {
 	case leader.AppendMarkers:
 		p.appendMarkers(c)
 	case leader.Bump:
-		p.send(p.Controller, &wire.BumpLeaderEpochRequest{Partition: p.id, Minimum: c.Epoch, Correlation: p.expect(c, p.Controller, timeout)})
+		p.send(p.Controller, p.replica.BumpRequest(c.Epoch, p.expect(c, p.Controller, timeout), p.Env.Env))
 	case leader.LowerOffsets:
 		p.lowerOffsets(c)
 	case leader.Sleep:
