@@ -66,7 +66,7 @@ func (md *Metadata) appendState(dst []byte) []byte {
 	dst = append(dst, id.Bit(md.started))
 	for i := range md.Nodes {
 		n := &md.Nodes[i]
-		dst = append(dst, byte(flagBits(n.Down, n.Down && n.lostPower, n.erased, n.WasFull, n.Fenced, n.MetadataLog)))
+		dst = append(dst, byte(flagBits(n.Down, n.Down && n.lostPower, n.lossUnheard, n.erased, n.WasFull, n.Fenced, n.MetadataLog)))
 	}
 	for _, controller := range md.controllers {
 		dst = append(dst, byte(controller))
@@ -124,7 +124,7 @@ func (md *Metadata) foldMetadata(e *event.Event) {
 	case event.BrokerChanged:
 		md.LastChange = e.At
 		change := typed.AsBrokerChanged(e)
-		md.Nodes[change.Broker].Fenced = change.Fenced
+		md.Nodes[change.Broker].setFenced(change.Fenced)
 	case event.ControllerElected:
 		md.LastChange = e.At
 		md.controllers[c] = typed.AsControllerElected(e).Controller
@@ -222,10 +222,10 @@ func (md *Metadata) foldPartitionChanged(e *event.Event, c id.Cluster) {
 	var dark id.Set
 	for n, x := range md.Nodes {
 		// A delayed ISR expansion can add a broker after its power loss, until it has registered again.
-		if !x.lostPower || n >= id.MaxBrokers {
+		if !x.lostPower && !x.lossUnheard || n >= id.MaxBrokers {
 			continue
 		}
-		if s := l.Log(id.Node(n), pt.ID); x.Down || s != nil && s.LostEnd > 0 && s.Role == NoRole {
+		if s := l.Log(id.Node(n), pt.ID); x.Down && x.lostPower || s != nil && s.LostEnd > 0 && s.Role == NoRole {
 			dark = dark.With(id.Node(n))
 		}
 	}

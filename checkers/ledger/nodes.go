@@ -10,15 +10,21 @@ import (
 
 // nodeState is what the world and the metadata log say of a node.
 type nodeState struct {
-	Cluster   id.Cluster
-	Down      bool
-	Fenced    bool          // the controller does not elect it
-	lostPower bool          // its last crash was a power loss
-	erased    bool          // its disk was lost, and it has not restarted since
-	WasFull   bool          // its disk has been full
-	States    *id.Partition // the partition of __mirror_state that it has appended to last; nil if it has to none
+	Cluster     id.Cluster
+	Down        bool
+	Fenced      bool          // the controller does not elect it
+	lostPower   bool          // its last crash was a power loss
+	lossUnheard bool          // it has lost writes, and has not been unfenced since. A later clean shutdown does not bring them back
+	erased      bool          // its disk was lost, and it has not restarted since
+	WasFull     bool          // its disk has been full
+	States      *id.Partition // the partition of __mirror_state that it has appended to last; nil if it has to none
 
 	MetadataLog bool // it has announced a controller's election
+}
+
+// setFenced records the controller's decision. If the broker is down, that is about an incarnation which has ended.
+func (n *nodeState) setFenced(fenced bool) {
+	n.Fenced, n.lossUnheard = fenced, n.lossUnheard && (fenced || n.Down)
 }
 
 // Controller is the active controller of c as its metadata log says, id.None before the first.
@@ -60,6 +66,7 @@ func (md *Metadata) foldNode(e *event.Event) {
 	case event.Crashed:
 		cause := typed.AsCrashed(e).Cause
 		n.Down, n.lostPower = true, n.Down && n.lostPower || cause.LosesWrites()
+		n.lossUnheard = n.lossUnheard || cause.LosesWrites()
 		n.erased = n.erased || cause == event.DiskLost
 		for i := range md.Topics {
 			md.forgetSeen(int32(i), e.Node) // a broker replays the metadata log again when it starts
