@@ -24,8 +24,8 @@ type Pending struct {
 	// Blamed has the brokers outside the core whose faults are taken for the cause of an accepted wait. The liveness phase tests that.
 	Blamed id.Set
 
-	// RetryStart is when the partition left a FAILED state in which it was allowed to stay, or 0. It may return to that state, so the
-	// outcome is open until the retry ends.
+	// RetryStart is when the partition, or a mirror above it, left a FAILED state in which it was allowed to stay, or 0. It may return
+	// to that state, so the outcome is open until the retry ends.
 	RetryStart id.Duration
 	// TruncatedAt is when the leader of a lagging mirror last truncated, or 0. Copying began again then.
 	TruncatedAt id.Duration
@@ -85,7 +85,7 @@ func (v Judge) PendingOf(t Task) (Pending, bool) {
 	}
 	result.Why, result.Facts, result.Subject = p.why, [2]string{p.asked, p.found}, p.subject
 	result.Accepted, result.Blamed, result.Excuse = p.status == waiting, p.wait.blamed, p.excuse
-	result.RetryStart, result.TruncatedAt = v.optionalRetryStart(t), p.truncatedAt
+	result.RetryStart, result.TruncatedAt = v.chainRetryStart(t), p.truncatedAt
 	return result, true
 }
 

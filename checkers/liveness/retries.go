@@ -26,6 +26,16 @@ func (v Judge) owedRetry(t Task, reason record.Reason) string {
 	return ""
 }
 
+// chainRetryStart returns the latest optionalRetryStart of t's partition and of the mirrors above it, whose retries give it new work.
+func (v Judge) chainRetryStart(t Task) (start id.Duration) {
+	l, at := v.ledger, t.Cluster
+	for hops := 0; hops < l.Clusters && at != ledger.NoCluster; hops++ {
+		start = max(start, v.optionalRetryStart(Task{Pt: t.Pt, Cp: t.Pt.In[at], Cluster: at}))
+		at = l.Mirrors.Upstream(t.Pt, at)
+	}
+	return start
+}
+
 // optionalRetryStart returns when t's partition began its latest retry, if it was allowed to stay FAILED until then. That is so if the
 // cause remains, or if it had failed too often to be retried promptly. Otherwise it returns 0.
 func (v Judge) optionalRetryStart(t Task) id.Duration {

@@ -8,7 +8,7 @@
 //
 // A partition that may stay FAILED is still retried, so the end of the phase can fall within a retry. The phase then goes on until that
 // retry has ended. A retry that takes longer than the whole phase hangs, and is a violation. A mirror that has just truncated gets the
-// same time to catch up.
+// same time to catch up, and so does one further down the chain than the retry.
 //
 // With keep-faults, the brokers outside the core are left as they are. The ledger decides which waits Kafka would have too.
 // Such a wait can end just before the phase does. The work behind it then gets the length of the phase, once.
