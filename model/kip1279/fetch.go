@@ -27,6 +27,9 @@ type FetchRules struct {
 	// unclean is the topic's mirror.unclean.leader.election.enable, which the KIP's text calls mirror.support.unclean.leader.election.
 	OnDivergence, OnDiscard func(unclean bool) State
 	FencesEpochs            bool // see AdmitsEpoch and BumpAhead
+	// BumpsOnlyForBatches says that BumpAhead gets the last batch's epoch while the source has no new batches, instead of the source's
+	// leader epoch. Two clusters that mirror each other would otherwise overtake each other's epoch forever.
+	BumpsOnlyForBatches bool
 	// OtherBump replaces the prototype's rule in BumpAhead, unless it is nil.
 	OtherBump func(batchEpoch, sourceLeaderEpoch, leaderEpoch int32) (minimum int32, needed bool)
 }

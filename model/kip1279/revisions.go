@@ -121,6 +121,8 @@ func Hardened() Revision {
 			OnDivergence: RecoverOrKeepMirroring,
 			OnDiscard:    RecoverOrKeepMirroring,
 			FencesEpochs: true,
+
+			BumpsOnlyForBatches: true,
 		},
 		Reset: ExpireProducersAndAbort,
 		Fixes: Fixes{

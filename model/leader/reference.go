@@ -556,7 +556,12 @@ func (m *reference) appended(in Input) {
 
 func (m *reference) fetchSucceeded() {
 	// Prototype: keep the leader epoch ahead of the source's, without waiting, so that EPOCH_FENCING is rare.
-	if target, needed := m.epochAboveSource(); needed && target > max(m.requestedEpoch, m.view.LeaderEpoch) {
+	// Safeguard (stop-bump): only a batch calls for that, or two clusters that mirror each other would raise their epochs forever.
+	closeTo := m.record.SourceEpoch
+	if m.rules.Fetch.BumpsOnlyForBatches {
+		closeTo = kip1279.LastBatchEpoch(kip1279.Stop{Batches: m.view.Tail})
+	}
+	if target, needed := m.epochAbove(closeTo); needed && target > max(m.requestedEpoch, m.view.LeaderEpoch) {
 		m.requestedEpoch = target
 		m.do(Command{Kind: Bump, Epoch: target})
 	}
@@ -573,15 +578,16 @@ func (m *reference) fetchSucceeded() {
 // fence bumps the leader epoch above the source's.
 // Prototype (consumer-ahead-of-the-epoch): a consumer that sees a batch from a higher epoch rejects this cluster's metadata as stale.
 func (m *reference) fence(in Input) {
-	if target, needed := m.epochAboveSource(); needed && in.Kind == WriteState {
+	if target, needed := m.epochAbove(m.record.SourceEpoch); needed && in.Kind == WriteState {
 		m.bump(target)
 		return
 	}
 	m.store(kip1279.Mirroring)
 }
 
-func (m *reference) epochAboveSource() (target int32, needed bool) {
-	return m.rules.Fetch.BumpAhead(m.record.SourceEpoch, m.record.SourceEpoch, m.view.LeaderEpoch)
+// epochAbove returns a leader epoch above the source's, and reports whether the present one is too close to epoch.
+func (m *reference) epochAbove(epoch int32) (target int32, needed bool) {
+	return m.rules.Fetch.BumpAhead(epoch, m.record.SourceEpoch, m.view.LeaderEpoch)
 }
 
 func (m *reference) bump(minimum int32) {

@@ -139,7 +139,8 @@ func (m *Manager) checkEpochsAfterSync(env *replica.Env) {
 	}
 }
 
-// checkSourceEpoch keeps up with a source whose leader epoch rises while it has no new batches.
+// checkSourceEpoch keeps up with a source whose leader epoch rises while it has no new batches. Under stop-bump=own-era it only
+// repeats a bump that was lost.
 func (l leader) checkSourceEpoch() {
 	if l.state != record.Mirroring || !l.fetcher.running {
 		return
@@ -148,6 +149,8 @@ func (l leader) checkSourceEpoch() {
 	l.scheduleEpochCheck()
 	switch {
 	case l.activity != nil || l.fetcher.source == id.None:
+	case l.Config.FetchRules().BumpsOnlyForBatches:
+		l.keepAhead(l.replica.Log.LastBatchEpoch())
 	case l.Config.Floor().KeepsAhead():
 		l.keepAhead(l.fetcher.epoch)
 	default:

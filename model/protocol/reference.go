@@ -58,6 +58,7 @@ func (c *Config) Machine() kip1279.Machine {
 // FetchRules returns Reference().Fetch.
 func (c *Config) FetchRules() kip1279.FetchRules {
 	r := c.Floor().rules()
+	r.BumpsOnlyForBatches = c.bumpOption() == BumpToOwnEra && c.Floor().KeepsAhead()
 	r.Answer, r.Diverged, r.Discards = kip1279.AnswerLikeKafka, kip1279.ReportedDivergence, kip1279.DiscardNever
 	r.OnDivergence, r.OnDiscard = kip1279.KeepMirroring, kip1279.KeepMirroring
 	if c.AnswersNewestAbove() {

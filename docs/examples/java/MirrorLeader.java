@@ -489,8 +489,9 @@ final class MirrorLeader {
 
     private void fetchSucceeded() {
         // Prototype: keep the leader epoch ahead of the source's, without waiting, so that EPOCH_FENCING is rare.
+        // Safeguard (stop-bump): only a batch calls for that, or two clusters that mirror each other would raise their epochs forever.
         int target = record.sourceEpoch + Rules.EPOCH_HEADROOM;
-        if (closeToSourceEpoch() && target > Math.max(requestedEpoch, view.leaderEpoch())) send(bump(target));
+        if (closeTo(view.lastBatchEpoch()) && target > Math.max(requestedEpoch, view.leaderEpoch())) send(bump(target));
         if (record.attempts > 0) {
             record.attempts = 0;
             store(State.MIRRORING);
@@ -506,12 +507,12 @@ final class MirrorLeader {
      * Prototype (consumer-ahead-of-the-epoch): a consumer that sees a batch from a higher epoch rejects this cluster's metadata as stale.
      */
     private void fence(Input in) {
-        if (in.kind() == Kind.WRITE_STATE && closeToSourceEpoch()) ask(bump(record.sourceEpoch + Rules.EPOCH_HEADROOM));
+        if (in.kind() == Kind.WRITE_STATE && closeTo(record.sourceEpoch)) ask(bump(record.sourceEpoch + Rules.EPOCH_HEADROOM));
         else store(State.MIRRORING);
     }
 
-    private boolean closeToSourceEpoch() {
-        return view.leaderEpoch() - record.sourceEpoch < Rules.EPOCH_MARGIN;
+    private boolean closeTo(int epoch) {
+        return view.leaderEpoch() - epoch < Rules.EPOCH_MARGIN;
     }
 
     private Command bump(int minimum) {
