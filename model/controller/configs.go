@@ -72,9 +72,28 @@ func (c *Controller) validateConfigs(req *wire.IncrementalAlterConfigsRequest, t
 		minISRChanged = minISRChanged || k == record.MinInsyncReplicas
 	}
 	if record.CompactionLagsConflict(func(k record.ConfigKey) string { return values[k] }) {
-		return nil, wire.InvalidConfig
+		local, yields := c.yieldingLag(req, named)
+		if !yields {
+			return nil, wire.InvalidConfig
+		}
+		records = append(records, &record.TopicConfigRecord{Topic: t, Key: local, Mirror: req.Mirror})
 	}
 	return append(records, c.reconfigured(topic, unclean, minISRChanged)...), wire.OK
+}
+
+// yieldingLag returns the local compaction lag to delete when a request sets the other one to a conflicting value. Only a sync may
+// delete it, and only if its mirror does not exclude it. The default conflicts with no value.
+func (c *Controller) yieldingLag(req *wire.IncrementalAlterConfigsRequest, named [record.ConfigKeys]bool) (record.ConfigKey, bool) {
+	mirror := c.image.Mirror(req.Mirror)
+	if mirror == nil || !c.spec.Config.ResolvesLagConflicts() {
+		return 0, false
+	}
+	for k := range record.ConfigKey(record.ConfigKeys) {
+		if k.IsCompactionLag() && !named[k] {
+			return k, !metadata.ConfigExcluded(mirror, k)
+		}
+	}
+	return 0, false
 }
 
 // syncsConfigs reports whether the request's mirror may change the configs of t now.

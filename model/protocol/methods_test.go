@@ -66,6 +66,7 @@ var simpleAnswers = []answer{
 	yes("D65", (*protocol.Config).DiscoverySkipsCopies, false, true),
 	yes("D66", (*protocol.Config).SyncsConfigsFirst, false, true, true),
 	yes("D66", (*protocol.Config).AlignsPausedConfigs, false, false, true),
+	yes("D66", (*protocol.Config).ResolvesLagConflicts, false, false, true),
 	yes("D67", (*protocol.Config).AppendsAfterISR, false, true),
 	yes("D70", (*protocol.Config).DeletionAwaitsReplicas, false, true),
 	yes("D71", (*protocol.Config).KeepsLocalTransactions, false, true),

@@ -36,7 +36,8 @@ func (ConfigSync) decision() Decision {
 		option("periodic", "Once per metadata refresh interval."),
 		option("before-mirroring", "Once per metadata refresh interval, and with the LME lookup, or by DescribeConfigs from an "+
 			"unmodified source. Alignment waits for them, and copies none from a stale source broker."),
-		option("even-if-paused", "As before-mirroring, even if a pause was accepted before the alignment ended."))
+		option("even-if-paused", "As before-mirroring, even if a pause was accepted before the alignment ended. A copied compaction "+
+			"lag deletes a local one that conflicts with it. If the mirror excludes the local one, the source's is skipped."))
 }
 
 // SyncsConfigsFirst is D66 (config-sync; section 9 of the design): true unless it is periodic.
@@ -44,6 +45,9 @@ func (c *Config) SyncsConfigsFirst() bool { return c.configOption() != ConfigsPe
 
 // AlignsPausedConfigs reports whether log alignment copies the configs of a paused topic too (D66).
 func (c *Config) AlignsPausedConfigs() bool { return c.configOption() == ConfigsEvenIfPaused }
+
+// ResolvesLagConflicts reports whether the sync goes on when a compaction lag of the source conflicts with a local one (D66).
+func (c *Config) ResolvesLagConflicts() bool { return c.configOption() == ConfigsEvenIfPaused }
 
 func (c *Config) configOption() ConfigSync { return c.ConfigSync }
 

@@ -51,9 +51,6 @@ func TestFuzzInputsAreScenarios(t *testing.T) {
 	})
 }
 
-// conflictingLagsSeed is the only base that meets a known limit of hardened, compaction-lags-conflict.
-const conflictingLagsSeed = 189
-
 // The fuzzer starts from only a few bases, so this test is what runs each of them.
 func TestEveryBasePasses(t *testing.T) {
 	testenv.Long(t)
@@ -66,10 +63,6 @@ func TestEveryBasePasses(t *testing.T) {
 			x := z.trialOf(t, numberOf(base), nil)
 			if i >= defaultFuzzSeeds && x.scenario.Name != builtIn()[i-defaultFuzzSeeds].Name {
 				t.Errorf("the input of %s runs %s", builtIn()[i-defaultFuzzSeeds].Path, x.scenario.Name)
-			}
-			if i == conflictingLagsSeed {
-				newFuzzer(t, faults.Swarm, Protocol("hardened"), AllowKnown()).check(t, x)
-				return
 			}
 			z.check(t, x)
 		})

@@ -18,7 +18,7 @@ import (
 // metadataSync: every dynamic config that is set at the source and not excluded gets the same value at the destination, the
 // destination gets the source's partitions, and the ACLs that the mirror's list includes are equal, within a bounded time; what
 // mirror-wide work writes changes something, and is what the source has; and it writes nothing of a topic that is paused or
-// stopped, nor starts one. Keys that are deleted at the source stay.
+// stopped, nor starts one. Keys that are deleted at the source stay, unless they conflict with a copied one (displacesLag).
 //
 // The time for it is two intervals. A message that is lost costs one more, and no event says so: judged is what is different
 // after syncPasses passes have begun and ended, or after syncIntervals intervals and syncSettles where they do not end. No time

@@ -67,6 +67,18 @@ func (b *syncing) link(from, to id.Node, up bool, late id.Duration) {
 	b.emits(from, typed.LinkSet{To: to, Up: up, Delay: late})
 }
 
+func maximumLag() record.ConfigKey {
+	k, _ := record.ParseConfigKey("max.compaction.lag.ms")
+	return k
+}
+
+// copiesMinimumLag syncs a minimum compaction lag to a copy whose own maximum is 5.
+func copiesMinimumLag(b *syncing, minimum int64) {
+	b.sets(BLog, maximumLag(), 5, 0)
+	b.sets(ALog, record.MinCompactionLagMs, minimum, 0)
+	b.sets(BLog, record.MinCompactionLagMs, minimum, MirrorM)
+}
+
 // syncCases are histories behind the start of t, with words of the violation, "" where there is none.
 var syncCases = []struct {
 	name  string
@@ -79,6 +91,14 @@ var syncCases = []struct {
 		b.deletes(ALog, record.RetentionMs, 0)
 		b.wait(9)
 	}, ""},
+	{"a compaction lag that conflicts with the source's is deleted", func(b *syncing) {
+		copiesMinimumLag(b, 9)
+		b.deletes(BLog, maximumLag(), MirrorM)
+	}, ""},
+	{"one that does not conflict is deleted", func(b *syncing) {
+		copiesMinimumLag(b, 5)
+		b.deletes(BLog, maximumLag(), MirrorM)
+	}, "deleted config max.compaction.lag.ms, although deletions must not be synced"},
 	{"a config does not come", func(b *syncing) {
 		b.sets(ALog, record.CleanupPolicy, 1, 0)
 		b.wait(4)

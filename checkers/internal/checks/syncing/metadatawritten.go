@@ -34,6 +34,7 @@ func (c *metadataSync) configWritten(l *ledger.Ledger, e *event.Event, r *checks
 	switch {
 	case lists.Excluded[k]:
 		report(symptom.SyncOfExcluded, what+", which is excluded", x.Index)
+	case displacesLag(l, e):
 	case !change.Set:
 		report(symptom.NeedlessSync, "deleted config "+k.String()+", although deletions must not be synced", x.Index)
 	case l.Was.Config.Set && l.Was.Config.Number == change.Value:
@@ -42,6 +43,25 @@ func (c *metadataSync) configWritten(l *ledger.Ledger, e *event.Event, r *checks
 		report(symptom.ForeignValue, what+" to "+record.ConfigText(k, change.Value)+", which is not the source's value", x.Index)
 		c.stale.add(l, e)
 	}
+}
+
+// displacesLag reports whether e deletes a compaction lag that conflicts with the other one. Kafka stores no such pair, so the same write
+// has just set the other one, and could not have without this deletion.
+func displacesLag(l *ledger.Ledger, e *event.Event) bool {
+	if e.Kind != event.ConfigChanged {
+		return false
+	}
+	change := typed.AsConfigChanged(e)
+	return !change.Set && change.Config.IsCompactionLag() && record.CompactionLagsConflict(func(k record.ConfigKey) string {
+		lag := l.Metadata.FindTopic(change.Topic).Config(l.Cluster(e.Node), k)
+		if k == change.Config {
+			lag = l.Was.Config
+		}
+		if !lag.Set {
+			return ""
+		}
+		return record.ConfigText(k, lag.Number)
+	})
 }
 
 // trackAlignment maintains alignedPaused.

@@ -83,11 +83,12 @@ func metadataChangeOf(l *ledger.Ledger, e *event.Event) metadataChange {
 	return change
 }
 
-// copiesSource reports whether a sync wrote e to match its source. It does not read an ACL that its mirror does not include.
+// copiesSource reports whether a sync wrote e to match its source. It does not read an ACL that its mirror does not include, and
+// a displaced compaction lag says nothing about the source's.
 func copiesSource(l *ledger.Ledger, e *event.Event) bool {
 	lists := syncLists(l, l.Cluster(e.Node), e.Mirror)
 	includes := func(a ledger.SyncedAcl) bool { return a.Word == typed.AsAclChanged(e).ACL }
-	return lists != nil && (e.Kind == event.ConfigChanged || slices.ContainsFunc(lists.Acls, includes))
+	return lists != nil && !displacesLag(l, e) && (e.Kind == event.ConfigChanged || slices.ContainsFunc(lists.Acls, includes))
 }
 
 // synced judges a change that a sync has copied from source, and returns whether it is outdated.

@@ -19,11 +19,28 @@ func configChanges(r *record.MirrorRecord, source []wire.TopicConfig, paused boo
 		if t == nil || !covers(t) || !known || metadata.ConfigExcluded(r, k) {
 			continue
 		}
+		if env.Config.ResolvesLagConflicts() && conflictsWithExcluded(r, t, k, c.Value) {
+			continue
+		}
 		if value, _ := t.Config(k); value != c.Value {
 			changes = append(changes, c)
 		}
 	}
 	return changes
+}
+
+// conflictsWithExcluded reports whether a value of config k conflicts with a compaction lag of t that mirror r excludes. The controller
+// would refuse it, and the topic's other configs with it.
+func conflictsWithExcluded(r *record.MirrorRecord, t *metadata.Topic, k record.ConfigKey, value string) bool {
+	return k.IsCompactionLag() && record.CompactionLagsConflict(func(lag record.ConfigKey) string {
+		if lag == k {
+			return value
+		}
+		if local, set := t.Config(lag); set && metadata.ConfigExcluded(r, lag) {
+			return local
+		}
+		return ""
+	})
 }
 
 // LookupConfigs returns the topic configs that accompany an LME lookup response under config-sync=before-mirroring, or nil.
