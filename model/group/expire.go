@@ -14,7 +14,8 @@ func (c *Coordinator) Expire(cmd *wire.OffsetRetentionCommand, r *replica.Replic
 		return
 	}
 	g := s.find(cmd.Group)
-	if g.member != 0 && !cmd.Unsubscribed || !g.of(cmd.Partition).newest.lives(env) {
+	newest := &g.of(cmd.Partition).newest
+	if g.member != 0 && !cmd.Unsubscribed || !newest.lives(env) {
 		return
 	}
 	tombstone := record.GroupRecord{
@@ -26,6 +27,9 @@ func (c *Coordinator) Expire(cmd *wire.OffsetRetentionCommand, r *replica.Replic
 		Generation: -1,
 		Offset:     -1,
 		Epoch:      -1,
+	}
+	if synced := newest.synced(env); synced != (record.SourceVersion{}) { // an older sync is refused for as long as the tombstone stays
+		tombstone.Synced, tombstone.CreatedAt = synced, newest.record.CreatedAt
 	}
 	s.store([]record.GroupRecord{tombstone}, noReply, r, env)
 }

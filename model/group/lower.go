@@ -74,7 +74,7 @@ func (g *group) lowered(list []record.GroupRecord, req *wire.LowerOffsetsRequest
 		return append(list, x)
 	case supersedes: // the transaction may yet be aborted, so only offset 0 is sure to skip nothing
 		return append(list, record.GroupRecord{Kind: record.OffsetCommit, Group: g.id, Partition: req.Partition, Generation: -1, Epoch: -1,
-			Origin: record.CommitLower, Mirror: req.Mirror, CreatedAt: req.CreatedAt})
+			Origin: record.CommitLower, Mirror: req.Mirror, CreatedAt: req.CreatedAt, Synced: newest.synced(env)})
 	default:
 		return list
 	}

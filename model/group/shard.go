@@ -57,9 +57,9 @@ func (c *committed) lives(env *replica.Env) bool {
 	return c.exists() && t != nil && t.CreatedAt == c.record.CreatedAt
 }
 
-// synced returns the source commit that a mirror copied last. A re-created topic starts over.
+// synced returns the source commit that a mirror copied last, even if the offset has expired since. A re-created topic starts over.
 func (c *committed) synced(env *replica.Env) record.SourceVersion {
-	if !c.lives(env) {
+	if t := env.Image.Topic(c.record.Partition.Topic); t == nil || t.CreatedAt != c.record.CreatedAt {
 		return record.SourceVersion{}
 	}
 	return c.record.Synced

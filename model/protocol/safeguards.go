@@ -75,7 +75,8 @@ func (SyncRecheck) decision() Decision {
 			"state, for ACLs only with acl-sync=included. Brokers check a group offset before it is committed."),
 		option("none", "No. Config, ACL and offset writes are ordinary admin requests and can land after a pause or stop."),
 		option("versioned", "As recheck, and each write carries the version of the source's state. The controller and the group "+
-			"coordinators store it, and refuse an older one. The controller stores it even if nothing else changes."))
+			"coordinators store it, and refuse an older one. The controller stores it even if nothing else changes. An expired "+
+			"offset's tombstone keeps it."))
 }
 
 // RechecksSync reports whether a metadata sync discards outdated source metadata and writes that a pause or stop has

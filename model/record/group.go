@@ -65,7 +65,8 @@ type GroupRecord struct {
 	// CreatedAt, of an OffsetCommit, is where the metadata log created the topic: one that is made again under its id, as a mirror
 	// makes it, has other offsets. Kafka's is never given out twice.
 	CreatedAt int64
-	// Synced, of an OffsetCommit, is the source commit that a mirror copied last. Local commits carry it forward.
+	// Synced, of an OffsetCommit, is the source commit that a mirror copied last. Local commits carry it forward, and so does the
+	// tombstone of an expired offset, in a record header.
 	Synced SourceVersion
 }
 
@@ -79,6 +80,9 @@ func (g *GroupRecord) appendRecord(dst []byte, delta int32) []byte {
 		key = binary.BigEndian.AppendUint32(key, g.Partition.Word())
 	}
 	switch {
+	case g.Tombstone && g.Synced != (SourceVersion{}):
+		header := g.appendSynced(binary.BigEndian.AppendUint64([]byte(syncedHeader), uint64(g.CreatedAt)))
+		return appendWithHeaders(dst, delta, key, nil, header)
 	case g.Tombstone:
 		value = nil
 	case g.Kind != GroupMetadata:
@@ -88,15 +92,23 @@ func (g *GroupRecord) appendRecord(dst []byte, delta int32) []byte {
 		value = append(value, byte(g.Origin), byte(g.Mirror))
 		value = binary.BigEndian.AppendUint64(value, uint64(g.CreatedAt))
 		if g.Synced != (SourceVersion{}) {
-			value = append(value, byte(g.Synced.Cluster))
-			value = binary.BigEndian.AppendUint32(value, uint32(g.Synced.Epoch))
-			value = binary.BigEndian.AppendUint64(value, uint64(g.Synced.Offset))
+			value = g.appendSynced(value)
 		}
 	default:
 		value = binary.BigEndian.AppendUint32(value, uint32(g.Generation))
 		value = binary.BigEndian.AppendUint32(value, g.Member)
 	}
 	return appendRecord(dst, delta, key, value)
+}
+
+// syncedHeader begins the headers of a tombstone that has a source version: one header, its key, and the length of its 21-byte value.
+// The numbers are zigzag varints.
+const syncedHeader = "\x02\x0csynced\x2a"
+
+func (g *GroupRecord) appendSynced(dst []byte) []byte {
+	dst = append(dst, byte(g.Synced.Cluster))
+	dst = binary.BigEndian.AppendUint32(dst, uint32(g.Synced.Epoch))
+	return binary.BigEndian.AppendUint64(dst, uint64(g.Synced.Offset))
 }
 
 // NewGroups is a batch of __consumer_offsets records, not yet at an offset. It has at least one record.

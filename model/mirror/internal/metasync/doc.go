@@ -23,7 +23,7 @@
 //
 // For topics, configs and ACLs, the version is the metadata offset of the source's last such change. The controller stores one per
 // source cluster. For a group offset, it is the source coordinator's epoch and the commit's offset in __consumer_offsets, stored with
-// the synced offset.
+// the synced offset, and with its tombstone once it has expired.
 //
 // An unmodified source reports no versions. The sync of topics, configs and ACLs then stays with one source broker until a request to it
 // times out. A stale broker delays changes for as long as it is stale, and can undo one only after the sync has switched to it.
