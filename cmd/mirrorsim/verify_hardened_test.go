@@ -21,7 +21,6 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 			[]string{"NEW exact-cut (needless recopy)", "truncated C/t-0 to offset 1 and removed offset 3"},
 			"at 91771ms elect B/t-0", "at 91771ms elect C/t-0"},
 		{"gap-below-an-earlier-sources-start", 1, []string{"NEW loss-accounted", "exact-cut"}, "\ncompact A/t-1\n", "\n"},
-		{"session-shorter-than-a-slow-join", 1, []string{"NEW consumer-progress"}, "setting group-session=15s\n", ""},
 		{"late-isr-change-after-a-new-disk", 1, []string{"NEW kip-step", "VIOLATED durability"}, "fault empty-disk b1", "fault crash b1"},
 		{"commit-marker-expired-on-the-source", 1, []string{"NEW loss-accounted"}, "delete.retention.ms=2\n", "delete.retention.ms=86400000\n"},
 		{"deposed-leader-misses-a-deleted-marker", 1, []string{"NEW consumer-progress"}, "at 104380ms delete-records A/t-0\n", ""},

@@ -113,14 +113,13 @@ func (g *groupConsumer) next(m *member) wire.Body {
 			Offset: r.position, Epoch: r.epoch, Expected: wire.AnyVersion, Correlation: n}
 	case m.leaving() && !m.busy:
 		return &wire.LeaveGroupRequest{Group: g.group(), Member: m.id, Correlation: n}
+	case m.beat: // Java's heartbeat thread does not wait for offset fetches, which unlike commits do not renew the session
+		return &wire.HeartbeatRequest{Group: g.group(), Member: m.id, Generation: m.generation, Correlation: n}
 	}
 	for _, p := range m.partitions {
 		if r := g.reader(m.cluster, p); r.phase == resuming && !r.processing {
 			return &wire.OffsetFetchRequest{Group: g.group(), Member: m.id, Partition: p, RequireStable: g.transactional, Correlation: n}
 		}
-	}
-	if m.beat {
-		return &wire.HeartbeatRequest{Group: g.group(), Member: m.id, Generation: m.generation, Correlation: n}
 	}
 	return nil
 }

@@ -36,6 +36,13 @@ func (s *shard) admit(g *group, member uint32, to reply, r *replica.Replica, env
 	return true
 }
 
+// restartSession gives a member a whole session from the answer to its join, as Kafka does. The member sends no heartbeat before that.
+func (s *shard) restartSession(join *joined, env *replica.Env) {
+	if g := s.find(join.Group); g.member == join.Member {
+		env.Out.Arm(sessionTimer(s, g), env.Settings.GroupSession, 0)
+	}
+}
+
 // membership is the record of the group's generation and member.
 func (g *group) membership(generation int32, member uint32) []record.GroupRecord {
 	return []record.GroupRecord{{Kind: record.GroupMetadata, Group: g.id, Generation: generation, Member: member}}

@@ -215,6 +215,9 @@ func (w *write) commit(s *shard, env *replica.Env) {
 		s.find(x.record.Group).of(x.record.Partition).stored = x
 		emitCommitted(x.record, x.version, env)
 	}
+	if join, ok := w.reply.body.(*joined); ok {
+		s.restartSession(join, env)
+	}
 	w.reply.answer(wire.OK, env)
 }
 
