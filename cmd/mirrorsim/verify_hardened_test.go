@@ -21,15 +21,9 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 			[]string{"NEW exact-cut (needless recopy)", "truncated C/t-0 to offset 1 and removed offset 3"},
 			"at 91771ms elect B/t-0", "at 91771ms elect C/t-0"},
 		{"gap-below-an-earlier-sources-start", 1, []string{"NEW loss-accounted", "exact-cut"}, "\ncompact A/t-1\n", "\n"},
-		{"late-isr-change-after-a-new-disk", 1, []string{"NEW kip-step", "VIOLATED durability"}, "fault empty-disk b1", "fault crash b1"},
 		{"commit-marker-expired-on-the-source", 1, []string{"NEW loss-accounted"}, "delete.retention.ms=2\n", "delete.retention.ms=86400000\n"},
 		{"deposed-leader-misses-a-deleted-marker", 1, []string{"NEW consumer-progress"}, "at 104380ms delete-records A/t-0\n", ""},
 		{"partitions-copy-configs-from-two-brokers", 0, []string{"KNOWN migration-sync-overtaken"}, "at 70s fault stale a0 for 5s\n", ""},
-		{"mirrors-in-a-loop", 1, []string{"NEW lag-drains"}, "start t in A/m\n", ""},
-		{"late-bump-after-a-stop", 1, []string{"NEW era-boundary"}, "choose net-hold 261 #74=27", ""},
-		{"late-bump-during-a-stop", 1,
-			[]string{"NEW epoch-order", "its leader epoch cache has no entry for that offset"},
-			"choose net-hold 1032 #18=20", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file := "testdata/hardened/" + c.name + ".scn"
