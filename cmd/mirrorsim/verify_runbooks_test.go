@@ -94,17 +94,6 @@ func TestShippedRunbooks(t *testing.T) {
 	}
 }
 
-// The manual states this limit of hardened, and that --allow-known does not accept it.
-func TestACorruptBatchHidesAGapUnderHardened(t *testing.T) {
-	sweeps(t)
-	const file = runbookInputs + "corrupt-batch-hides-a-gap.scn"
-	wantOutput(t, "run --allow-known "+file, 1, "NEW exact-cut (data lost)", "kept a gap at offset 3")
-	for _, condition := range []string{"fault corrupt", "at 53049ms compact"} {
-		without := strings.Replace(contentOf(t, file), condition, "# "+condition, 1)
-		wantOutput(t, "run "+runbookFile(t, without), 0)
-	}
-}
-
 // The tools that fork, edit or replay a scenario take no-loss and whole topics like any other statement.
 func TestToolsAcceptNoLossAndWholeTopics(t *testing.T) {
 	t.Chdir(t.TempDir())

@@ -59,6 +59,7 @@ type Partition struct {
 	Snapshots       []Snapshot // ascending
 	CleanedFrom     int64      // the first offset at which the cleaner has removed something
 	CleanedTo       int64      // up to where what it knew of for that lies; 0 if it has removed nothing
+	SuspectTo       int64      // a gap below it may rely on a record that the log will never have
 	Flipped         []int64    // first offsets of batches of which a bit is not as it was written; appended to or cut
 
 	Segments []int64         // base offsets of the segments after the first, ascending
@@ -208,7 +209,7 @@ func (d *Disk) AppendState(dst []byte) []byte {
 		dst = word(dst, uint64(p.End))
 		dst = word(dst, uint64(p.HighWatermark))
 		dst = word(dst, uint64(p.StartCheckpoint))
-		dst = word(word(dst, uint64(p.CleanedFrom)), uint64(p.CleanedTo))
+		dst = word(word(dst, uint64(p.CleanedFrom)), uint64(p.CleanedTo)^uint64(p.SuspectTo)<<32)
 		dst = word(dst, uint64(len(p.Batches))<<32|uint64(len(p.Epochs)))
 		dst = word(dst, uint64(p.BatchesSynced)<<32|uint64(p.EpochsSynced))
 		dst = word(dst, id.Bit64(p.Closed)<<63|uint64(len(p.Hidden))<<40|uint64(len(p.Segments))<<20|uint64(len(p.Aborted)))

@@ -116,6 +116,7 @@ func (l *Log) lastMirrored() *record.Batch {
 // AppendLeader appends b at the log end as the leader of that epoch, and answers the batch as it stands in the log. The
 // caller has asked CheckProducer, and has checked the batch's CRC.
 func (l *Log) AppendLeader(b *record.Batch, epoch int32, origin event.Origin, out *node.Effects) *record.Batch {
+	l.stopExpectingRecords()
 	placed := b.At(l.files.End, epoch)
 	l.append(placed, epoch, origin, out)
 	return placed

@@ -24,14 +24,6 @@ func (l *Log) FirstGap(from int64) int64 {
 	return gap
 }
 
-// ShareGaps is called with the CleanedEnd of the log that this one follows. The gaps that a refill has left are that log's too, so they
-// rely on the same records, which this log may not have copied yet.
-func (l *Log) ShareGaps(cleanedEnd int64) {
-	if f := l.files; f.CleanedTo >= f.End && f.CleanedTo > 0 {
-		f.CleanedTo = max(f.CleanedTo, cleanedEnd)
-	}
-}
-
 // FlushEpochs makes the leader epoch cache durable. Recovery cannot rebuild the entries of a gap from the batches, and Refill needs them.
 func (l *Log) FlushEpochs() { l.files.EpochsSynced = len(l.files.Epochs) }
 
@@ -67,6 +59,17 @@ func (l *Log) Refill(batches []*record.Batch, out *node.Effects) bool {
 func (l *Log) inHistory(b *record.Batch) bool {
 	f := l.files
 	return f.Start <= b.Last && b.Last < f.End && l.EpochAt(max(b.Base, f.Start)) == b.LeaderEpoch && l.EpochAt(b.Last) == b.LeaderEpoch
+}
+
+// BlocksRefill reports whether this log's copy of b is corrupt, and each copy has records that the other lacks. A merge would give the
+// corrupt records a valid CRC, and either copy alone would lose records.
+func (l *Log) BlocksRefill(b *record.Batch) bool {
+	i := l.find(b.Base)
+	if !b.Compacted() || i == len(l.files.Batches) || !l.inHistory(b) {
+		return false
+	}
+	own := l.files.Batches[i]
+	return own.Base == b.Base && own.Last == b.Last && !own.Intact() && b.Union(own) != b && own.Union(b) != own
 }
 
 // restore inserts b into a gap, or merges it with what is left of it. It returns the resulting batch, or nil if nothing has changed.

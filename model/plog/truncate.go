@@ -45,6 +45,7 @@ func (l *Log) RestartAt(offset int64, leaderEpoch int32, out *node.Effects) {
 	l.files.Start, l.files.End, l.hw = offset, offset, offset
 	l.Checkpoint()
 	l.files.Snapshots, l.files.CleanedFrom, l.files.CleanedTo = nil, 0, 0
+	l.files.SuspectTo = 0
 	l.files.Segments, l.files.Hidden, l.files.Aborted = nil, nil, nil
 	l.rebuild()
 	l.updateFirstUnstable()
@@ -115,9 +116,7 @@ func (l *Log) truncateAborted(end int64) {
 func (l *Log) clampCheckpoints() {
 	l.files.HighWatermark = min(l.files.HighWatermark, l.files.End)
 	l.files.StartCheckpoint = min(l.files.StartCheckpoint, l.files.Start)
-	if l.files.CleanedTo = min(l.files.CleanedTo, l.files.End); l.files.CleanedFrom >= l.files.CleanedTo {
-		l.files.CleanedFrom, l.files.CleanedTo = 0, 0
-	}
+	l.clampCleaned()
 }
 
 func (l *Log) emitTruncated(before int64, leaderEpoch int32, cause event.TruncateCause, out *node.Effects) {

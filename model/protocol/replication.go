@@ -45,7 +45,8 @@ func (Divergence) decision() Decision {
 		option("refill-first", "As truncate-or-recover, but no shared record is truncated. Before any truncation, the leader and each "+
 			"follower fetch the range with their compaction gaps into a side log. They restore the missing records of their own "+
 			"leader epochs, and rebuild producer state and the transaction index. Fetch responses carry the epochs inside gaps and "+
-			"the cleaner's offset. The finding cut-into-a-gap lists or links all the rules."))
+			"the cleaner's offset. A gap whose superseding record can no longer come stays suspect: it is refilled from each later "+
+			"source or leader, and from a follower that still has the records. The finding cut-into-a-gap lists or links all the rules."))
 }
 
 // OnDivergence is D11 (divergence; seed 000, Add, 8; sections 6 and 10 of the design): what the destination leader does

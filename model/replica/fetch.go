@@ -25,6 +25,9 @@ func (r *Replica) Fetch(from id.Node, req *wire.FetchRequest, env *Env) {
 	}
 	r.unpark(from, env)
 	res := r.read(from, req, new(wire.FetchResponse), env)
+	if req.Surplus != nil && res.Code == wire.OK && !res.Diverging {
+		r.restoreSurplus(from, req, res, env)
+	}
 	if f := r.follower(req.Replica); f != nil && res.Code == wire.OK && !res.Diverging && !req.Refill {
 		r.heard(f, req, env)
 		res.HighWatermark = r.Log.HighWatermark() // the fetch itself may have raised it
@@ -105,7 +108,7 @@ func (r *Replica) read(from id.Node, req *wire.FetchRequest, res *wire.FetchResp
 		return res
 	}
 	l := r.Log
-	res.CleanedEnd, res.CreatedAt = l.CleanedEnd(), r.createdAt
+	res.CleanedEnd, res.SuspectEnd, res.CreatedAt = l.CleanedEnd(), l.SuspectEnd(), r.createdAt
 	res.InISR = req.Replica != id.None && (r.Reg.ISR | r.pending).Has(req.Replica)
 	res.Eligible = req.Replica != id.None && r.Reg.Eligible.Has(req.Replica)
 	res.Mirrored = r.mirrored && env.Config.RestartsWithoutOverlap()

@@ -1,6 +1,9 @@
 package replica
 
-import "mirrorsim/model/wire"
+import (
+	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
+)
 
 // Under divergence=refill-first a follower refills its compaction gaps from its leader before it truncates. Package refill explains why.
 // Every topic needs this, because a follower can miss an alignment and return after the mirror has been deleted.
@@ -25,8 +28,23 @@ func (r *Replica) refillsBefore(res *wire.FetchResponse, env *Env) bool {
 	if r.side.Defers(r.Log, keep, res) {
 		return true
 	}
+	if res.Code == wire.OK && !res.Diverging {
+		return r.side.DefersAppend(r.Log, res, env.Out)
+	}
 	r.side.MergeInto(r.Log, env.Out)
 	return false
+}
+
+// restoreSurplus refills this leader's gaps with the records that a follower has sent, and brings res up to date. The other followers
+// then refill theirs, as after any change below the log end.
+func (r *Replica) restoreSurplus(from id.Node, req *wire.FetchRequest, res *wire.FetchResponse, env *Env) {
+	switch {
+	case env.DiskFull: // the follower sends them again
+		res.Code, res.Batches = wire.KafkaStorageError, nil
+	case r.Log.Refill(req.Surplus.Batches, env.Out):
+		r.Rewritten(env)
+		r.read(from, req, res, env)
+	}
 }
 
 // fillSideLog handles the response to a fetch for the side log, and reports whether it has made progress.

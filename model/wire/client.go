@@ -41,8 +41,12 @@ type FetchRequest struct {
 	Tail               LogTail     // of a follower, with absent-replica=realign; of a mirror, with stop-bump=own-era
 	HasProducers       bool        // of a follower, with follower-restart=any-topic: it has producer state
 	Refill             bool        // divergence=refill-first: the fetcher reads offsets again, so FetchOffset is not its log end offset
+	Surplus            *Surplus    // of a follower, with divergence=refill-first; nil if it has none
 	Correlation        uint32
 }
+
+// Surplus holds a follower's records that its leader lacks below FetchResponse.SuspectEnd, and that nothing supersedes on the follower.
+type Surplus struct{ Batches []*record.Batch }
 
 // LogTail identifies the end of a follower's log by content. Markers alone do not, because two clusters can write equal ones.
 type LogTail struct {
@@ -67,6 +71,7 @@ type FetchResponse struct {
 	LogStart        int64
 	CreatedAt       int64 // recreated-topic=fenced: the metadata offset at which the topic was created
 	CleanedEnd      int64 // divergence=truncate-or-recover: see plog.Log.CleanedEnd
+	SuspectEnd      int64 // divergence=refill-first: see plog.Log.SuspectEnd
 	LogEnd          int64
 	Cut             uint32 // how often this leader has truncated its own log since it was elected
 	Batches         []*record.Batch

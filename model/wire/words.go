@@ -20,6 +20,11 @@ func (b *ProduceResponse) Words(dst []uint64) []uint64 {
 // Words of the message; see Body.
 func (b *FetchRequest) Words(dst []uint64) []uint64 {
 	dst = batchWords(batchWords(dst, b.Tail.LastData), b.Tail.Last)
+	if b.Surplus != nil {
+		for _, x := range b.Surplus.Batches {
+			dst = batchWords(dst, x)
+		}
+	}
 	return append(dst, uint64(b.Partition.Word()), uint64(b.Replica), uint64(b.CurrentLeaderEpoch), uint64(b.LastFetchedEpoch),
 		uint64(b.FetchOffset), uint64(b.LogStart), uint64(b.MaxWait), id.Bit64(b.ReadCommitted),
 		id.Bit64(b.Mirror)|id.Bit64(b.Refill)<<1|id.Bit64(b.HasProducers)<<2,
@@ -31,7 +36,7 @@ func (b *FetchResponse) Words(dst []uint64) []uint64 {
 	dst = append(dst, uint64(b.Partition.Word()), uint64(b.Code), uint64(b.LeaderEpoch), uint64(b.FetchOffset),
 		id.Bit64(b.Diverging)|id.Bit64(b.Mirrored)<<1|id.Bit64(b.InISR)<<2|id.Bit64(b.Eligible)<<3|id.Bit64(b.Realigns)<<4,
 		uint64(b.DivergingEpoch), uint64(b.DivergingOffset), uint64(b.HighWatermark), uint64(b.LastStable),
-		uint64(b.LogStart), uint64(b.LogEnd), uint64(b.CleanedEnd), uint64(b.CreatedAt), uint64(b.Cut))
+		uint64(b.LogStart), uint64(b.LogEnd), uint64(b.CleanedEnd), uint64(b.CreatedAt), uint64(b.Cut)|uint64(b.SuspectEnd)<<32)
 	for _, x := range b.GapEpochs {
 		dst = append(dst, uint64(x.Epoch), uint64(x.Start))
 	}

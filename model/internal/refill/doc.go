@@ -19,4 +19,6 @@
 //   - A corrupt batch blocks a refill only if the replica needs it and has no intact copy with all its records.
 //   - A replica may have copied a compaction gap, but not yet the newer record of the removed key. It then also refills when its leader
 //     changes or truncates.
+//   - If that record can no longer come, the gap is suspect ([plog.Log.SuspectEnd]), and every later leader or source is asked for it.
+//   - A follower that has a key's only value in its leader's suspect gap sends it to the leader, so that all replicas serve the same keys.
 package refill

@@ -21,6 +21,7 @@ type SideLog struct {
 	read     version // of the log that batches come from
 
 	followed version // of the last response that the fetcher acted on
+	compared comparison
 }
 
 // version identifies a leader's log up to appends and compaction. The zero value is no log's.
@@ -28,9 +29,12 @@ type version struct {
 	known       bool
 	leaderEpoch int32
 	truncations uint32
+	suspectEnd  int64
 }
 
-func versionOf(res *wire.FetchResponse) version { return version{true, res.LeaderEpoch, res.Cut} }
+func versionOf(res *wire.FetchResponse) version {
+	return version{true, res.LeaderEpoch, res.Cut, res.SuspectEnd}
+}
 
 // Filling reports whether the next fetch is for the side log.
 func (s *SideLog) Filling() bool { return s.next < s.to }
@@ -44,11 +48,13 @@ func (s *SideLog) FetchOffset(log *plog.Log) int64 {
 }
 
 // Redirect turns a fetch from the log end into one for the side log, while that is being filled. Such a fetch needs no divergence
-// check, because plog.Log.Refill takes only the batches that belong to the local log's history.
+// check, because plog.Log.Refill takes only the batches that belong to the local log's history. Any other fetch carries the surplus.
 func (s *SideLog) Redirect(req *wire.FetchRequest) {
 	if s.Filling() {
 		req.FetchOffset, req.LastFetchedEpoch, req.Tail = s.next, -1, wire.LogTail{}
 		req.Refill, req.ReadCommitted, req.MaxWait = true, false, 0
+	} else if len(s.compared.surplus) > 0 {
+		req.Surplus = &wire.Surplus{Batches: s.compared.surplus}
 	}
 }
 
@@ -56,18 +62,23 @@ func (s *SideLog) Redirect(req *wire.FetchRequest) {
 // the log end, and keep is the offset to which it makes the log truncate, or the log end offset.
 func (s *SideLog) Defers(log *plog.Log, keep int64, res *wire.FetchResponse) bool {
 	if s.read != versionOf(res) {
-		s.Drop()
+		s.empty()
 	}
-	if s.DefersTruncation(log, keep, res.LogStart) || s.distrustsGaps(log, res) && s.start(log.FirstGap(res.LogStart), keep) {
+	if res.Diverging || s.compared.with != versionOf(res) {
+		s.compared = comparison{}
+	}
+	if s.DefersTruncation(log, keep, res.LogStart) ||
+		s.distrustsGaps(log, res) && s.start(log, log.FirstGap(res.LogStart), keep) ||
+		s.followed != versionOf(res) && s.start(log, log.FirstGap(res.LogStart), min(keep, log.SuspectEnd())) {
 		return true
 	}
 	s.followed = versionOf(res)
-	log.ShareGaps(res.CleanedEnd)
+	log.ShareGaps(res.LogStart, res.CleanedEnd, res.SuspectEnd)
 	return false
 }
 
 // distrustsGaps reports whether a gap of log may rely on a record that log has not copied yet, and that the leader has truncated since.
-// No fetch would diverge then. A restart lowers CleanedEnd to the log end offset, so that counts too.
+// No fetch would diverge then.
 func (s *SideLog) distrustsGaps(log *plog.Log, res *wire.FetchResponse) bool {
 	return log.CleanedEnd() >= log.End() && s.followed != versionOf(res)
 }
@@ -75,7 +86,7 @@ func (s *SideLog) distrustsGaps(log *plog.Log, res *wire.FetchResponse) bool {
 // DefersTruncation is like Defers, for a truncation that no response has just asked for. Gaps below sourceStart cannot be refilled.
 func (s *SideLog) DefersTruncation(log *plog.Log, offset, sourceStart int64) bool {
 	cutsCause := offset < log.End() && endBelow(log, offset) < log.CleanedEnd()
-	return cutsCause && s.start(log.FirstGap(sourceStart), offset)
+	return cutsCause && s.start(log, log.FirstGap(sourceStart), offset)
 }
 
 // endBelow returns where the batches below offset end. A mirror that truncates into a gap goes back to there.
@@ -86,22 +97,30 @@ func endBelow(log *plog.Log, offset int64) int64 {
 	return log.Start()
 }
 
-// start begins to read a range, and reports whether it has to: the range may be empty, or have been read already.
-func (s *SideLog) start(from, to int64) bool {
-	if from >= to || !s.Filling() && s.from <= from && to <= s.to {
+// start begins to read a range, and reports whether it has to: the range may be empty, or have been read already. It reads the range
+// again if a batch of log has become corrupt since, and blocks the merge.
+func (s *SideLog) start(log *plog.Log, from, to int64) bool {
+	if from >= to || s.hasRead(from, to) && !slices.ContainsFunc(s.batches, log.BlocksRefill) {
 		return false
 	}
-	*s = SideLog{from: from, next: from, to: to, followed: s.followed}
+	s.empty()
+	s.from, s.next, s.to = from, from, to
 	return true
 }
 
-// Drop discards what has been read.
-func (s *SideLog) Drop() { *s = SideLog{followed: s.followed} }
+func (s *SideLog) hasRead(from, to int64) bool { return !s.Filling() && s.from <= from && to <= s.to }
 
-// NeedsCorrupt reports whether res has a corrupt batch that may hold a record which log lacks. No other corrupt batch blocks a refill.
+// empty discards what has been read.
+func (s *SideLog) empty() { s.from, s.to, s.next, s.batches, s.read = 0, 0, 0, nil, version{} }
+
+// Drop discards what has been read, and forgets which log was followed. The next one may be another cluster's with an equal version.
+func (s *SideLog) Drop() { *s = SideLog{} }
+
+// NeedsCorrupt reports whether res has a corrupt batch that may hold a record which log lacks, or a batch that cannot be merged
+// with log's corrupt copy. No other corrupt batch blocks a refill.
 func (s *SideLog) NeedsCorrupt(log *plog.Log, res *wire.FetchResponse) bool {
 	return slices.ContainsFunc(res.Batches, func(b *record.Batch) bool {
-		return b.Last < s.to && log.EpochAt(b.Last) == b.LeaderEpoch && intactCopy(log, b) == nil
+		return b.Last < s.to && log.EpochAt(b.Last) == b.LeaderEpoch && (intactCopy(log, b) == nil || log.BlocksRefill(b))
 	})
 }
 
@@ -149,22 +168,22 @@ func (s *SideLog) Add(log *plog.Log, res *wire.FetchResponse, visibleEnd int64) 
 // MergeInto restores what log lacks of a completely read range, and empties the side log. It reports whether log has changed.
 func (s *SideLog) MergeInto(log *plog.Log, out *node.Effects) bool {
 	changed := !s.Filling() && len(s.batches) > 0 && log.Refill(s.batches, out)
-	s.Drop()
+	s.empty()
 	return changed
 }
 
 // AppendState appends the side log in a canonical form.
 func (s *SideLog) AppendState(dst []byte) []byte {
 	var digest uint64
-	for _, b := range s.batches {
+	for _, b := range slices.Concat(s.batches, s.compared.surplus) {
 		digest = event.MixBatch(digest, b)
 	}
-	for _, v := range [...]int64{s.from, s.to, s.next, int64(digest)} {
+	for _, v := range [...]int64{s.from, s.to, s.next, int64(digest), int64(len(s.batches))} {
 		dst = binary.AppendVarint(dst, v)
 	}
-	for _, v := range [...]version{s.read, s.followed} {
+	for _, v := range [...]version{s.read, s.followed, s.compared.with} {
 		dst = binary.AppendVarint(append(dst, id.Bit(v.known)), int64(v.leaderEpoch))
-		dst = binary.AppendUvarint(dst, uint64(v.truncations))
+		dst = binary.AppendVarint(binary.AppendUvarint(dst, uint64(v.truncations)), v.suspectEnd)
 	}
 	return dst
 }

@@ -1,0 +1,45 @@
+package refill
+
+import (
+	"slices"
+
+	"mirrorsim/model/node"
+	"mirrorsim/model/plog"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// A leader's suspect gap may hide a key's only value, which a follower that has not compacted it still has. An election would then make
+// the key appear or vanish. Such records are the follower's surplus. It sends them with its next fetch, and the leader restores them.
+
+// comparison is the result of comparing a follower's log with the suspect range of its leader's.
+type comparison struct {
+	with    version
+	surplus []*record.Batch // until the leader has responded to it; never changed in place
+}
+
+// DefersAppend merges the side log, and reports whether a follower has to fetch again before it appends the batches of res: to read the
+// leader's suspect range, or to send its surplus. res continues the log, and Defers has let it pass.
+func (s *SideLog) DefersAppend(log *plog.Log, res *wire.FetchResponse, out *node.Effects) bool {
+	from, to := max(log.Start(), res.LogStart), min(log.End(), res.SuspectEnd)
+	due := from < to && s.compared.with != versionOf(res)
+	theirs, complete := s.batches, s.hasRead(from, to)
+	s.MergeInto(log, out)
+	if due && !complete {
+		return s.start(log, from, to)
+	}
+	s.compared = comparison{with: versionOf(res)}
+	if due {
+		s.compared.surplus = log.NewestValues(from, to, func(offset int64) bool { return !holds(theirs, offset) })
+	}
+	return len(s.compared.surplus) > 0
+}
+
+// holds reports whether one of batches, which are in offset order, has a record at offset.
+func holds(batches []*record.Batch, offset int64) bool {
+	i, _ := slices.BinarySearchFunc(batches, offset, func(b *record.Batch, offset int64) int { return int(b.Last - offset) })
+	if i == len(batches) || offset < batches[i].Base {
+		return false
+	}
+	return !batches[i].Compacted() || slices.Contains(batches[i].Deltas, int32(offset-batches[i].Base))
+}
