@@ -12,13 +12,14 @@ import (
 // heartbeat registers this incarnation with the active controller and keeps the session.
 func (b *Broker) heartbeat(env *replica.Env) {
 	env.Out.Arm(node.Timer{Kind: timerHeartbeat}, env.Settings.BrokerHeartbeat, 0)
+	abandoned := b.mirror.AgeSyncWrites(env)
 	if b.controller == id.None {
 		return
 	}
 	b.sequence++
 	request := &wire.BrokerHeartbeatRequest{Incarnation: b.disk.Incarnation,
 		MetadataOffset: b.image.Offset, Offline: b.offline(), WantShutDown: b.lifecycle.ShuttingDown(), Correlation: b.sequence,
-		CleanShutdown: b.startedClean()}
+		CleanShutdown: b.startedClean(), AbandonedSync: abandoned}
 	env.Out.Sends = append(env.Out.Sends, node.Send{To: b.controller, Body: request, Timeout: env.Settings.HeartbeatTimeout()})
 }
 

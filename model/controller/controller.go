@@ -46,6 +46,8 @@ type Controller struct {
 
 	sessions id.Set // the brokers whose session timer is armed
 
+	abandoned [id.MaxBrokers]uint32 // by broker: the highest AbandonedSync of its heartbeats
+
 	sequence uint32 // of its own requests
 	fetches  uint32 // correlation of the metadata fetch under way
 	under    *change
@@ -313,7 +315,7 @@ func (c *Controller) next(out *node.Effects) {
 
 // handle decides one request. Decisions go by the image, which holds every record that was appended.
 func (c *Controller) handle(q request, out *node.Effects) {
-	if c.outdatedSync(q.body) {
+	if c.outdatedSync(q.body) || c.abandonedSync(q) {
 		out.Send(q.from, wire.Refuse(q.body, wire.InvalidUpdateVersion))
 		return
 	}
@@ -321,6 +323,7 @@ func (c *Controller) handle(q request, out *node.Effects) {
 	case nil:
 		c.commit(q, c.fence(q.from), nil, out)
 	case *wire.BrokerHeartbeatRequest:
+		c.abandoned[q.from] = max(c.abandoned[q.from], b.AbandonedSync)
 		c.brokerHeartbeat(q, b, out)
 	case *wire.AlterPartitionRequest:
 		c.alterPartition(q, b, out)
@@ -390,6 +393,9 @@ func (c *Controller) AppendState(dst []byte) []byte {
 	dst = binary.LittleEndian.AppendUint32(dst, uint32(c.given))
 	dst = binary.LittleEndian.AppendUint64(dst, uint64(c.sessions))
 	var words []uint64
+	for i := range c.image.Brokers {
+		words = append(words, uint64(c.abandoned[c.image.Brokers[i].Node]))
+	}
 	for _, x := range [...]*change{c.under, c.done} {
 		if x != nil {
 			words = x.request.words(x.append.Words(words))

@@ -44,6 +44,7 @@ type Manager struct {
 // Start arms the periodic timers. first must exceed every correlation id that the broker used before it restarted.
 func (m *Manager) Start(first uint32, env *replica.Env) {
 	m.sequence = first
+	m.syncer.Start(first, m.syncEnv(env))
 	env.Out.Arm(node.Timer{Kind: TimerScan}, env.Settings.PeriodicScan, 0)
 	env.Out.Arm(node.Timer{Kind: TimerSync}, env.Settings.MetadataRefresh, 0)
 }

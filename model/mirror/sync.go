@@ -66,6 +66,11 @@ func (m *Manager) syncSourceLeaders(env *replica.Env) {
 	m.hosts.SyncSourceLeaders(m.hostEnv(env))
 }
 
+// AgeSyncWrites is called at each heartbeat. It returns the value of [wire.BrokerHeartbeatRequest.AbandonedSync].
+func (m *Manager) AgeSyncWrites(env *replica.Env) uint32 {
+	return m.syncer.AgeWrites(env.Settings.BrokerHeartbeat)
+}
+
 // TopicsTold passes the source's topics to the metadata sync.
 func (m *Manager) TopicsTold(res *wire.DescribeTopicPartitionsResponse, env *replica.Env) {
 	m.syncer.TopicsTold(res, m.syncEnv(env))

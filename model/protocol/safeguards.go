@@ -76,7 +76,8 @@ func (SyncRecheck) decision() Decision {
 		option("none", "No. Config, ACL and offset writes are ordinary admin requests and can land after a pause or stop."),
 		option("versioned", "As recheck, and each write carries the version of the source's state. The controller and the group "+
 			"coordinators store it, and refuse an older one. The controller stores it even if nothing else changes. An expired "+
-			"offset's tombstone keeps it."))
+			"offset's tombstone keeps it. The controller also refuses a write of a fenced broker, or one that its broker's heartbeats "+
+			"have abandoned after 20 s."))
 }
 
 // RechecksSync reports whether a metadata sync discards outdated source metadata and writes that a pause or stop has

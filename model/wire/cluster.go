@@ -51,6 +51,8 @@ type BrokerHeartbeatRequest struct {
 	WantShutDown bool // asks for a controlled shutdown
 	// CleanShutdown: the previous incarnation closed all its logs. Kafka sends its broker epoch for the controller to compare.
 	CleanShutdown bool
+	// AbandonedSync tells the controller to refuse the broker's sync writes up to this correlation id (sync-recheck=versioned).
+	AbandonedSync uint32
 }
 
 // BrokerHeartbeatResponse tells the broker whether it is fenced.

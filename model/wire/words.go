@@ -140,6 +140,7 @@ func (b *BumpLeaderEpochResponse) Words(dst []uint64) []uint64 {
 // Words of the message; see Body.
 func (b *BrokerHeartbeatRequest) Words(dst []uint64) []uint64 {
 	dst = append(dst, uint64(b.Incarnation)|id.Bit64(b.WantShutDown)<<32|id.Bit64(b.CleanShutdown)<<33, uint64(b.MetadataOffset))
+	dst = append(dst, uint64(b.AbandonedSync))
 	for _, p := range b.Offline {
 		dst = append(dst, uint64(p.Word()))
 	}

@@ -67,7 +67,7 @@ func (m *Syncer) AwaitsConfigs(r *record.MirrorRecord, source *wire.DescribeConf
 	if len(changes) > 0 && env.Controller != id.None && source.Offset >= m.heardOf(source.Cluster, env) {
 		m.newest[source.Cluster] = source.Offset
 		req := &wire.IncrementalAlterConfigsRequest{Mirror: r.Mirror, Changes: changes, Client: env.Self,
-			Correlation: env.NextCorrelation(), Synced: sourceVersion(source.Cluster, source.Offset, env)}
+			Correlation: m.numberWrite(env), Synced: sourceVersion(source.Cluster, source.Offset, env)}
 		if env.Image.Topic(changes[0].Topic).Desired == record.WantPaused { // a lookup concerns one topic
 			req.Seen = env.Image.Version()
 		}

@@ -4,7 +4,8 @@
 // that outlasts the interval finishes before the next one begins.
 //
 // With sync-recheck=versioned each write names the version of the source's state that it copies. The controller and the group
-// coordinators store that version with the write and refuse older ones, whichever broker sends them and however late they arrive.
+// coordinators store that version with the write and refuse older ones, whichever broker sends them and however late they arrive. The
+// controller also refuses a write that its broker has abandoned (abandon.go).
 //
 // # Changed filters
 //

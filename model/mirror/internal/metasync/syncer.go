@@ -18,6 +18,9 @@ type Syncer struct {
 	syncs  []*groupSync // over group offsets; the latest of each mirror
 	turns  []uint8      // by mirror: the source broker that was asked last
 	newest []int64      // by source cluster: the highest metadata offset seen in a response
+
+	writes    []sentWrite // oldest first
+	abandoned uint32      // the controller is to refuse the writes up to this correlation id
 }
 
 // Env is the broker, for the duration of one input.
@@ -72,7 +75,7 @@ func Overtaken(t *metadata.Topic, x id.Mirror, c *protocol.Config) bool {
 
 // Clone returns a deep copy.
 func (m *Syncer) Clone() Syncer {
-	c := Syncer{turns: slices.Clone(m.turns), newest: slices.Clone(m.newest)}
+	c := Syncer{turns: slices.Clone(m.turns), newest: slices.Clone(m.newest), writes: slices.Clone(m.writes), abandoned: m.abandoned}
 	for _, p := range m.passes {
 		q := *p
 		c.passes = append(c.passes, &q)
@@ -83,12 +86,12 @@ func (m *Syncer) Clone() Syncer {
 	return c
 }
 
-// AppendState appends the syncs in progress, without correlation ids.
+// AppendState appends the syncs in progress and the recent writes, without their correlation ids.
 func (m *Syncer) AppendState(dst []byte) []byte {
 	for _, s := range m.syncs {
 		dst = s.appendState(dst)
 	}
-	return m.appendPasses(dst)
+	return m.appendPasses(m.appendWrites(dst))
 }
 
 func appendVersion(dst []byte, v record.SourceVersion) []byte {

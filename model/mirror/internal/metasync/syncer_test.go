@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"mirrorsim/cmd/dev/apart"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
@@ -14,7 +15,7 @@ func TestStateTellsFieldsApart(t *testing.T) {
 			lookups: make([]groupLookup, 1)}
 	}
 	newSyncer := func() *Syncer {
-		return &Syncer{passes: []*pass{{}}, newest: make([]int64, 1),
+		return &Syncer{passes: []*pass{{}}, newest: make([]int64, 1), writes: make([]sentWrite, 1),
 			syncs: []*groupSync{{listing: listing(), fetches: []groupFetch{{topics: make([]syncedTopic, 1)}},
 				offsets: make([]groupOffset, 1)}}}
 	}
@@ -22,5 +23,15 @@ func TestStateTellsFieldsApart(t *testing.T) {
 	apart.Found(t, 15)(apart.Collisions(newSyncer, appendState,
 		".passes.correlation", ".syncs.offsets.correlation", ".syncs.fetches.correlation",
 		".syncs.listing.metadata.correlation", ".syncs.listing.brokers.correlation", ".syncs.listing.lookups.correlation",
-		".syncs.asked"))
+		".syncs.asked", ".writes.correlation"))
+}
+
+func TestWritesAreAbandonedInOrder(t *testing.T) {
+	const interval = 5 * id.Second
+	m := Syncer{abandoned: 1, writes: []sentWrite{{correlation: 7, age: interval}, {correlation: 9}}}
+	for i, want := range []uint32{1, 1, 7, 9, 9} {
+		if got := m.AgeWrites(interval); got != want {
+			t.Errorf("heartbeat %d abandons the writes up to %d, want %d", i, got, want)
+		}
+	}
 }

@@ -195,7 +195,7 @@ func (m *Syncer) ConfigsTold(res *wire.DescribeConfigsResponse, env Env) {
 func (m *Syncer) ask(p *pass, request wire.Body, env Env) {
 	if env.Controller != id.None {
 		p.changes++
-		correlation := env.NextCorrelation()
+		correlation := m.numberWrite(env)
 		env.Out.Send(env.Controller, wire.ForClient(wire.Numbered(request, correlation), env.Self))
 	}
 }

@@ -27,7 +27,7 @@ var (
 		MetadataFetchResponse.ControllerEpoch MetadataResponse.Brokers MetadataResponse.Cluster DescribeConfigsResponse.Offset
 		DescribeAclsResponse.Offset DescribeTopicPartitionsResponse.Offset BrokerHeartbeatRequest.Incarnation
 		HeartbeatRequest.Group HeartbeatRequest.Member HeartbeatRequest.Generation HeartbeatResponse.Group
-		OffsetFetchResponse.CoordinatorEpoch SourceVersion.Epoch MetadataFetchRequest.ControllerEpoch`)
+		OffsetFetchResponse.CoordinatorEpoch SourceVersion.Epoch MetadataFetchRequest.ControllerEpoch AbandonedSync`)
 	countingFields = strings.Fields(`Base HighWatermark ProducerID State`)
 	optionalFields = strings.Fields(`SourceEpoch JoiningEpoch PartitionEpoch`)
 )
