@@ -24,8 +24,8 @@ func (StopBump) decision() Decision {
 		option("own-era", "The start of a range reserved for this cluster: n * 2^20 + cluster * 2^16, where each run of a stop raises "+
 			"n, up to 2,047, also above a bump that is still in flight. No two promoted clusters write in the same epoch. Epochs can "+
 			"still collide, as with equal cluster numbers, so the source also compares the last batches of each mirror with its own. "+
-			"The controller accepts a bump only in the leader epoch in which it was sent, and a new epoch ends a stopping leader's fetcher. "+
-			"A mirror keeps its epoch ahead of its batches, but does not follow the leader epoch of an idle source."))
+			"The controller accepts a bump only in the leader epoch in which it was sent, and a new epoch ends a stopping leader's "+
+			"fetcher. A mirror keeps its epoch ahead of its batches, but does not follow the leader epoch of an idle source."))
 }
 
 // FencesBumps reports whether a bump takes effect only in the leader epoch in which it was sent, and whether a new epoch during STOPPING
