@@ -14,12 +14,6 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 		want     []string // in the output of that run
 		old, new string   // an edit that makes the scenario pass
 	}{
-		{"chain-follows-a-truncation", 0,
-			[]string{"VIOLATED exact-cut (needless recopy)", "KNOWN chain-follows-a-deposed-truncation"},
-			"at 91771ms elect B/t-0", "at 91771ms elect C/t-0"},
-		{"chain-follows-two-truncations", 1,
-			[]string{"NEW exact-cut (needless recopy)", "truncated C/t-0 to offset 1 and removed offset 3"},
-			"at 91771ms elect B/t-0", "at 91771ms elect C/t-0"},
 		{"gap-below-an-earlier-sources-start", 1, []string{"NEW loss-accounted", "exact-cut"}, "\ncompact A/t-1\n", "\n"},
 		{"commit-marker-expired-on-the-source", 1, []string{"NEW loss-accounted"}, "delete.retention.ms=2\n", "delete.retention.ms=86400000\n"},
 		{"deposed-leader-misses-a-deleted-marker", 1, []string{"NEW consumer-progress"}, "at 104380ms delete-records A/t-0\n", ""},

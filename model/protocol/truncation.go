@@ -6,14 +6,15 @@ type AppendWait uint8
 // The options of D67.
 const (
 	AppendAtOnce   AppendWait = iota // only the transition to MIRRORING waits (D12)
-	AppendAfterISR                   // mirrored batches and the stop wait too
+	AppendAfterISR                   // mirrored batches, the stop and downstream mirrors wait too
 )
 
 func (AppendWait) decision() Decision {
 	return decide("D67", "append-wait", "Does a leader that has truncated its own log wait for the ISR before it appends?",
 		"docs/protocol.md, section 6",
 		option("none", "No. A stop, or mirroring after a divergence, appends at once."),
-		option("isr", "Yes, until every ISR member has followed the truncation."))
+		option("isr", "Yes, until every ISR member has followed the truncation. A downstream mirror is not told to truncate at or "+
+			"above the high watermark until every replica in the ISR and the ELR has followed the leader's log."))
 }
 
 // AppendsAfterISR is D67 (append-wait; section 6 of the design): true for isr.

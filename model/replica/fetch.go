@@ -82,6 +82,9 @@ func (r *Replica) unpark(peer id.Node, env *Env) *wire.FetchRequest {
 
 // ready tells whether an answer is worth sending before the fetch has waited for long enough.
 func (r *Replica) ready(req *wire.FetchRequest, res *wire.FetchResponse) bool {
+	if res.Code == wire.OffsetNotAvailable { // see withholdRejection
+		return false
+	}
 	if res.Code != wire.OK || res.Diverging || len(res.Batches) > 0 {
 		return true
 	}
@@ -116,6 +119,9 @@ func (r *Replica) read(from id.Node, req *wire.FetchRequest, res *wire.FetchResp
 	if r.rejectsPosition(req, res, env) ||
 		!req.Refill && (r.realigns(req, res, env) || r.discardsFollower(req, res, env)) ||
 		r.collides(req, res) {
+		if req.Mirror {
+			r.withholdRejection(res, env)
+		}
 		return res
 	}
 	bound := l.End()

@@ -13,6 +13,7 @@ import (
 // or an error never comes here (KAFKA-13141).
 func (r *Replica) heard(f *follower, req *wire.FetchRequest, env *Env) {
 	moved := f.end != req.FetchOffset || f.cut != req.Cut || f.lastEpoch != req.LastFetchedEpoch
+	awaited := r.mayDiffer(*f) && env.Config.AppendsAfterISR()
 	f.cut, f.lastEpoch = req.Cut, req.LastFetchedEpoch
 	if req.Cut != r.cuts && env.Config.ForgetsFollowers() {
 		r.watchLaggards(env)
@@ -34,6 +35,9 @@ func (r *Replica) heard(f *follower, req *wire.FetchRequest, env *Env) {
 	}
 	if endChanged {
 		r.raiseHighWatermark(env)
+	}
+	if awaited {
+		r.answerParked(env) // see withholdRejection
 	}
 	r.watchLaggards(env)
 }
@@ -151,7 +155,7 @@ func (r *Replica) Laggard(wait protocol.Wait, env *Env) id.Node {
 // or has not fetched from it yet and so may have missed the previous leader's.
 func (r *Replica) AwaitsTruncation(env *Env) bool {
 	return env.Config.AppendsAfterISR() && slices.ContainsFunc(r.followers, func(f follower) bool {
-		return (r.Reg.ISR | r.pending).Has(f.node) && (f.cut != r.cuts || f.end == unknownEnd)
+		return (r.Reg.ISR | r.pending).Has(f.node) && r.mayDiffer(f)
 	})
 }
 

@@ -18,7 +18,6 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		t.Fatalf("%v: %d files", err, len(files))
 	}
 	otherProperties := map[string][]string{
-		"chain-follows-a-paused-leader":            {"exact-cut"},
 		"replica-misses-a-marker-without-a-mirror": {"consumer-progress"},
 		"follower-rejoins-without-a-reused-offset": {"loss-accounted"},
 		"migration-write-of-a-deleted-config":      {"metadata-sync"},
