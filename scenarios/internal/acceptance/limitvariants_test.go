@@ -22,6 +22,7 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		"follower-rejoins-without-a-reused-offset": {"loss-accounted"},
 		"migration-write-of-a-deleted-config":      {"metadata-sync"},
 		"migration-ends-before-the-next-sync":      {"metadata-sync"},
+		"divergence-expires-before-a-retry":        {"cross-check"},
 		"divergence-hides-a-marker":                {"consumer-progress"},
 		"migration-config-write-held-up":           {"metadata-sync"},
 		"migration-sync-from-a-stale-broker":       {"metadata-sync"},
