@@ -260,9 +260,31 @@ func (gs *Groups) foldMemberCommitted(c id.Cluster, commit typed.OffsetCommitted
 	if i := slices.IndexFunc(s.epochs, func(e Epoch) bool { return e.Epoch > commit.Epoch }); i >= 0 && commit.Epoch >= 0 {
 		position = min(position, s.epochs[i].Start)
 	}
+	if l.Topology.Options["offset-reclamp"] == "all-and-fence" {
+		position = min(position, s.discardedFrom(&pt.In[c].History, commit))
+	}
 	before := len(g.delivery.Skips())
 	gs.publish(g, before, commit.Offset, g.delivery.Committed(gs.groupLog(pt, c, s), position))
 	l.Was.Resumed.ByCommit = true
+}
+
+// discardedFrom returns where the log has left the branch of h on which an offset was committed, if it has discarded that offset's whole
+// leader epoch. Under offset-reclamp=all-and-fence the epoch ends there. Otherwise it returns the offset.
+func (s *Shadow) discardedFrom(h *committed.History, commit typed.OffsetCommitted) int64 {
+	if commit.Epoch < 0 || slices.ContainsFunc(s.epochs, func(e Epoch) bool { return e.Epoch == commit.Epoch }) {
+		return commit.Offset
+	}
+	for _, branch := range committed.BranchesTo(h, commit.Offset) {
+		if branch[len(branch)-1].LeaderEpoch != commit.Epoch {
+			continue
+		}
+		for _, b := range branch.From(s.Start) {
+			if !s.Holds(b) {
+				return b.Base
+			}
+		}
+	}
+	return commit.Offset
 }
 
 // publish passes the judgement of a position to the checkers. The group had skipsBefore skips before it.

@@ -66,6 +66,8 @@ type Partition struct {
 	Hidden   []*record.Batch // batches of the first segment that lie wholly below Start; recovery still reads them
 	Aborted  []Aborted       // the transaction index, in the order of the markers
 	Closed   bool            // the log was shut down cleanly and needs no recovery
+
+	Discarded []record.DiscardedEpoch // a checkpoint that is replaced whole and synced; ascending, and no epoch of it is in Epochs
 }
 
 // Aborted is an entry of the transaction index: a transaction from offset First to its ABORT marker at Last.
@@ -223,6 +225,9 @@ func (d *Disk) AppendState(dst []byte) []byte {
 		for _, e := range p.Epochs {
 			dst = word(dst, uint64(e.Epoch))
 			dst = word(dst, uint64(e.Start))
+		}
+		for _, e := range p.Discarded {
+			dst = word(word(dst, ^uint64(e.Epoch)<<1|id.Bit64(e.AndLower)), uint64(e.Offset))
 		}
 		for _, offset := range p.Flipped {
 			dst = word(dst, uint64(offset))

@@ -70,6 +70,9 @@ func epochEnd(r *replica.Replica, offset int64, epoch int32) int64 {
 		return protocol.NoEpochEnd
 	}
 	_, end, ok := r.Log.EndOffsetFor(epoch)
+	if ok { // otherwise the epoch may yet be copied
+		_, end, _ = r.Log.EndOffsetForReader(epoch)
+	}
 	if !ok || end >= offset {
 		return -1
 	}

@@ -75,6 +75,7 @@ func (l *Log) addEpoch(epoch int32, start int64) {
 	}
 	l.keepEpochs(keep)
 	l.files.Epochs = append(l.files.Epochs, disk.Epoch{Epoch: epoch, Start: start})
+	l.forgetDiscarded(epoch)
 }
 
 func (l *Log) emitEpochAdded(i int, out *node.Effects) {

@@ -114,6 +114,9 @@ func (r *Replica) read(from id.Node, req *wire.FetchRequest, res *wire.FetchResp
 	res.CleanedEnd, res.SuspectEnd, res.CreatedAt = l.CleanedEnd(), l.SuspectEnd(), r.createdAt
 	res.InISR = req.Replica != id.None && (r.Reg.ISR | r.pending).Has(req.Replica)
 	res.Eligible = req.Replica != id.None && r.Reg.Eligible.Has(req.Replica)
+	if req.Replica != id.None || req.Mirror {
+		res.Discarded = l.DiscardedEpochs()
+	}
 	res.Mirrored = r.mirrored && env.Config.RestartsWithoutOverlap()
 	res.HighWatermark, res.LastStable, res.LogStart, res.LogEnd, res.Cut = l.HighWatermark(), l.LastStable(), l.Start(), l.End(), r.cuts
 	if r.rejectsPosition(req, res, env) ||
@@ -260,11 +263,12 @@ func (r *Replica) ListOffsets(from id.Node, req *wire.ListOffsetsRequest, env *E
 	env.Out.Send(from, res)
 }
 
-// OffsetForLeaderEpoch responds with the end of a leader epoch, as Kafka's Partition.lastOffsetForLeaderEpoch does.
+// OffsetForLeaderEpoch responds with the end of a leader epoch, as Kafka's Partition.lastOffsetForLeaderEpoch does, unless a mirror has
+// discarded that epoch.
 func (r *Replica) OffsetForLeaderEpoch(from id.Node, req *wire.OffsetForLeaderEpochRequest, env *Env) {
 	res := &wire.OffsetForLeaderEpochResponse{Partition: r.ID(), LeaderEpoch: -1, EndOffset: -1, Correlation: req.Correlation}
 	if res.Code = r.checkLeader(req.CurrentLeaderEpoch); res.Code == wire.OK {
-		if epoch, end, ok := r.Log.EndOffsetFor(req.LeaderEpoch); ok {
+		if epoch, end, ok := r.Log.EndOffsetForReader(req.LeaderEpoch); ok {
 			res.LeaderEpoch, res.EndOffset = epoch, end
 		}
 	}

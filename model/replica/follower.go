@@ -72,6 +72,7 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 		return
 	}
 	r.mirrored = r.mirrored || res.Mirrored
+	defer r.Log.CopyDiscarded(res.Discarded) // after any truncation, because an epoch that is still in the cache is not copied
 	switch {
 	case r.side.Filling():
 		if !r.fillSideLog(res, env) {
@@ -234,9 +235,11 @@ func (r *Replica) appendFetched(res *wire.FetchResponse, env *Env) bool {
 	return len(res.Batches) == 0 || r.Log.End() > before
 }
 
-// PrepareCopy is called before batch b of res is appended. It records what res says about a compaction gap before or inside b.
+// PrepareCopy is called before batch b of res is appended. It records what res says about a compaction gap before or inside b, and
+// about discarded epochs: a group offset that is synced from the source may have one.
 func (r *Replica) PrepareCopy(b *record.Batch, res *wire.FetchResponse, env *Env) {
 	r.dropUnusedEpochs(b, env)
+	r.Log.CopyDiscarded(res.Discarded)
 	r.Log.NoteCopiedGap(b, res.CleanedEnd)
 	if preserved := env.Config.MirroredEpoch(b.LeaderEpoch, -1) == b.LeaderEpoch; preserved {
 		r.Log.CopyGapEpochs(b, res.GapEpochs, env.Out)

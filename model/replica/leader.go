@@ -197,12 +197,12 @@ func (r *Replica) appended(env *Env) {
 // of its followers from before the cut it keeps or forgets, by D52.
 func (r *Replica) TruncateOwn(offset int64, cause event.TruncateCause, env *Env) {
 	assert.That(r.Role == Leader, "only a leader calls TruncateOwn")
-	before := r.Log.End()
+	before := r.Log.View()
 	if cause != event.CutToLastStable {
 		offset = r.cutOutsideCleaned(offset, 0, env)
 	}
 	r.Log.TruncateTo(offset, r.Reg.LeaderEpoch, cause, env.Out)
-	if r.Log.End() == before {
+	if r.Log.End() == before.End {
 		return
 	}
 	if cause != event.CutToLastStable && env.Config.RecopiesHiddenRecords() && r.solidEnd() < r.Log.End() {
@@ -211,6 +211,9 @@ func (r *Replica) TruncateOwn(offset int64, cause event.TruncateCause, env *Env)
 	if env.Config.ForgetsFollowers() {
 		// Kafka caches the last stable offset until the next append or high watermark. The truncation may have removed a marker.
 		r.Log.SetHighWatermark(r.Log.HighWatermark(), r.Reg.LeaderEpoch, env.Out)
+	}
+	if env.Config.FencesOffsets() {
+		r.Log.NoteDiscarded(before)
 	}
 	r.cutOwn(env)
 }
@@ -238,7 +241,11 @@ func (r *Replica) cutOutsideCleaned(offset, from int64, env *Env) int64 {
 // RestartOwn drops the leader's whole log and starts it at offset.
 func (r *Replica) RestartOwn(offset int64, env *Env) {
 	assert.That(r.Role == Leader, "only a leader calls RestartOwn")
+	before := r.Log.View()
 	r.Log.RestartAt(offset, r.Reg.LeaderEpoch, env.Out)
+	if env.Config.FencesOffsets() {
+		r.Log.NoteDiscarded(before)
+	}
 	if env.Config.ForgetsFollowers() { // the high watermark may now be above their batches, which are gone
 		r.failWaiters(wire.NotLeaderOrFollower, func(Waiter) bool { return true })
 	}

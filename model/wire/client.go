@@ -75,8 +75,9 @@ type FetchResponse struct {
 	LogEnd          int64
 	Cut             uint32 // how often this leader has truncated its own log since it was elected
 	Batches         []*record.Batch
-	GapEpochs       []EpochStart         // divergence=truncate-or-recover: the leader epochs of the compaction gaps before Batches
-	Aborted         []AbortedTransaction // in what is read, for a reader in read_committed
+	GapEpochs       []EpochStart            // divergence=truncate-or-recover: the leader epochs of the compaction gaps before Batches
+	Discarded       []record.DiscardedEpoch // offset-reclamp=all-and-fence: see plog.Log.DiscardedEpochs
+	Aborted         []AbortedTransaction    // in what is read, for a reader in read_committed
 	Correlation     uint32
 }
 

@@ -11,7 +11,8 @@ type OffsetForLeaderEpochRequest struct {
 }
 
 // OffsetForLeaderEpochResponse has the largest epoch of the log at or below the requested one, and the offset at which it ends.
-// Both are -1 if the requested epoch is above all of the log's.
+// Both are -1 if the requested epoch is above all of the log's. An epoch that a mirror has discarded ends where the log was truncated
+// (offset-reclamp=all-and-fence).
 type OffsetForLeaderEpochResponse struct {
 	Partition   id.Partition
 	Code        Code

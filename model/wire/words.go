@@ -37,6 +37,9 @@ func (b *FetchResponse) Words(dst []uint64) []uint64 {
 		id.Bit64(b.Diverging)|id.Bit64(b.Mirrored)<<1|id.Bit64(b.InISR)<<2|id.Bit64(b.Eligible)<<3|id.Bit64(b.Realigns)<<4,
 		uint64(b.DivergingEpoch), uint64(b.DivergingOffset), uint64(b.HighWatermark), uint64(b.LastStable),
 		uint64(b.LogStart), uint64(b.LogEnd), uint64(b.CleanedEnd), uint64(b.CreatedAt), uint64(b.Cut)|uint64(b.SuspectEnd)<<32)
+	for _, x := range b.Discarded {
+		dst = append(dst, uint64(x.Epoch)<<1|id.Bit64(x.AndLower), uint64(x.Offset))
+	}
 	for _, x := range b.GapEpochs {
 		dst = append(dst, uint64(x.Epoch), uint64(x.Start))
 	}

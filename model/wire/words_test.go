@@ -99,6 +99,8 @@ func set(t *testing.T, v reflect.Value) {
 		*x = []SourceTopic{{Partitions: 1}}
 	case *[]AbortedTransaction:
 		*x = []AbortedTransaction{{First: 1}}
+	case *[]record.DiscardedEpoch:
+		*x = []record.DiscardedEpoch{{Offset: 1}}
 	case *[]NewTopic:
 		*x = []NewTopic{{Record: &record.TopicRecord{}}}
 	case *[]record.Acl:

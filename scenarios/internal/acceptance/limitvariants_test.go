@@ -29,7 +29,6 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		"migration-configs-of-several-topics":      {"metadata-sync"},
 
 		"both-compacted-except-on-a-follower":             {"electable-complete"},
-		"consumer-reads-a-response-in-flight":             {"group-offset"},
 		"replica-misses-the-marker-on-a-migrated-copy":    {"consumer-progress"},
 		"replica-loses-a-marker-with-the-power":           {"client-transactions"},
 		"replica-misses-a-marker-before-a-stop":           {"no-open-transaction"},
