@@ -28,6 +28,7 @@ type AlterPartitionResponse struct {
 // One that is answered late, or sent twice, finds the epoch there already, and succeeds.
 type BumpLeaderEpochRequest struct {
 	Partition   id.Partition
+	LeaderEpoch int32 // the sender's, under stop-bump=own-era; a bump takes effect only in that epoch
 	Minimum     int32
 	Correlation uint32
 }
@@ -50,6 +51,8 @@ type BrokerHeartbeatRequest struct {
 	WantShutDown bool // asks for a controlled shutdown
 	// CleanShutdown: the previous incarnation closed all its logs. Kafka sends its broker epoch for the controller to compare.
 	CleanShutdown bool
+	// AbandonedSync tells the controller to refuse the broker's sync writes up to this correlation id (sync-recheck=versioned).
+	AbandonedSync uint32
 }
 
 // BrokerHeartbeatResponse tells the broker whether it is fenced.

@@ -18,18 +18,17 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		t.Fatalf("%v: %d files", err, len(files))
 	}
 	otherProperties := map[string][]string{
-		"chain-follows-a-paused-leader":            {"exact-cut"},
 		"replica-misses-a-marker-without-a-mirror": {"consumer-progress"},
 		"follower-rejoins-without-a-reused-offset": {"loss-accounted"},
 		"migration-write-of-a-deleted-config":      {"metadata-sync"},
 		"migration-ends-before-the-next-sync":      {"metadata-sync"},
+		"divergence-expires-before-a-retry":        {"cross-check"},
 		"divergence-hides-a-marker":                {"consumer-progress"},
 		"migration-config-write-held-up":           {"metadata-sync"},
 		"migration-sync-from-a-stale-broker":       {"metadata-sync"},
 		"migration-configs-of-several-topics":      {"metadata-sync"},
 
 		"both-compacted-except-on-a-follower":             {"electable-complete"},
-		"consumer-reads-a-response-in-flight":             {"group-offset"},
 		"replica-misses-the-marker-on-a-migrated-copy":    {"consumer-progress"},
 		"replica-loses-a-marker-with-the-power":           {"client-transactions"},
 		"replica-misses-a-marker-before-a-stop":           {"no-open-transaction"},

@@ -4,7 +4,8 @@
 // that outlasts the interval finishes before the next one begins.
 //
 // With sync-recheck=versioned each write names the version of the source's state that it copies. The controller and the group
-// coordinators store that version with the write and refuse older ones, whichever broker sends them and however late they arrive.
+// coordinators store that version with the write and refuse older ones, whichever broker sends them and however late they arrive. The
+// controller also refuses a write that its broker has abandoned (abandon.go).
 //
 // # Changed filters
 //
@@ -23,7 +24,7 @@
 //
 // For topics, configs and ACLs, the version is the metadata offset of the source's last such change. The controller stores one per
 // source cluster. For a group offset, it is the source coordinator's epoch and the commit's offset in __consumer_offsets, stored with
-// the synced offset.
+// the synced offset, and with its tombstone once it has expired.
 //
 // An unmodified source reports no versions. The sync of topics, configs and ACLs then stays with one source broker until a request to it
 // times out. A stale broker delays changes for as long as it is stale, and can undo one only after the sync has switched to it.
