@@ -59,12 +59,15 @@ type Partition struct {
 	Snapshots       []Snapshot // ascending
 	CleanedFrom     int64      // the first offset at which the cleaner has removed something
 	CleanedTo       int64      // up to where what it knew of for that lies; 0 if it has removed nothing
+	SuspectTo       int64      // a gap below it may rely on a record that the log will never have
 	Flipped         []int64    // first offsets of batches of which a bit is not as it was written; appended to or cut
 
 	Segments []int64         // base offsets of the segments after the first, ascending
 	Hidden   []*record.Batch // batches of the first segment that lie wholly below Start; recovery still reads them
 	Aborted  []Aborted       // the transaction index, in the order of the markers
 	Closed   bool            // the log was shut down cleanly and needs no recovery
+
+	Discarded []record.DiscardedEpoch // a checkpoint that is replaced whole and synced; ascending, and no epoch of it is in Epochs
 }
 
 // Aborted is an entry of the transaction index: a transaction from offset First to its ABORT marker at Last.
@@ -208,7 +211,7 @@ func (d *Disk) AppendState(dst []byte) []byte {
 		dst = word(dst, uint64(p.End))
 		dst = word(dst, uint64(p.HighWatermark))
 		dst = word(dst, uint64(p.StartCheckpoint))
-		dst = word(word(dst, uint64(p.CleanedFrom)), uint64(p.CleanedTo))
+		dst = word(word(dst, uint64(p.CleanedFrom)), uint64(p.CleanedTo)^uint64(p.SuspectTo)<<32)
 		dst = word(dst, uint64(len(p.Batches))<<32|uint64(len(p.Epochs)))
 		dst = word(dst, uint64(p.BatchesSynced)<<32|uint64(p.EpochsSynced))
 		dst = word(dst, id.Bit64(p.Closed)<<63|uint64(len(p.Hidden))<<40|uint64(len(p.Segments))<<20|uint64(len(p.Aborted)))
@@ -222,6 +225,9 @@ func (d *Disk) AppendState(dst []byte) []byte {
 		for _, e := range p.Epochs {
 			dst = word(dst, uint64(e.Epoch))
 			dst = word(dst, uint64(e.Start))
+		}
+		for _, e := range p.Discarded {
+			dst = word(word(dst, ^uint64(e.Epoch)<<1|id.Bit64(e.AndLower)), uint64(e.Offset))
 		}
 		for _, offset := range p.Flipped {
 			dst = word(dst, uint64(offset))
