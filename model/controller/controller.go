@@ -45,6 +45,7 @@ type Controller struct {
 	goal  int64 // it answers once it has replayed to here
 
 	sessions id.Set // the brokers whose session timer is armed
+	replaced id.Set // those whose last heartbeat was another incarnation's, under isr-refusal=new-epoch; they join no ISR
 
 	abandoned [id.MaxBrokers]uint32 // by broker: the highest AbandonedSync of its heartbeats
 
@@ -171,6 +172,7 @@ func (c *Controller) resign(out *node.Effects) {
 		return
 	}
 	c.given, c.epoch, c.goal, c.sessions = c.epoch, 0, 0, 0
+	c.replaced = 0
 	out.Cancel(node.Timer{Kind: timerAppend})
 	for i := range c.image.Brokers {
 		out.Cancel(brokerSession(c.image.Brokers[i].Node))
@@ -392,6 +394,7 @@ func (c *Controller) AppendState(dst []byte) []byte {
 	dst = binary.LittleEndian.AppendUint32(dst, uint32(c.epoch))
 	dst = binary.LittleEndian.AppendUint32(dst, uint32(c.given))
 	dst = binary.LittleEndian.AppendUint64(dst, uint64(c.sessions))
+	dst = binary.LittleEndian.AppendUint64(dst, uint64(c.replaced))
 	var words []uint64
 	for i := range c.image.Brokers {
 		words = append(words, uint64(c.abandoned[c.image.Brokers[i].Node]))

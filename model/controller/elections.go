@@ -79,6 +79,10 @@ func (c *Controller) brokerHeartbeat(q request, req *wire.BrokerHeartbeatRequest
 		res.Fenced = b.Fenced
 		records = c.failed(q.from, req.Offline)
 	}
+	c.replaced = c.replaced.Without(q.from)
+	if res.Code == wire.DuplicateBrokerRegistration && c.spec.Config.FencesRefusedISR() {
+		c.replaced = c.replaced.With(q.from)
+	}
 	if b != nil && req.Incarnation == b.Incarnation {
 		c.renewSession(q.from, 0, out)
 	}

@@ -17,7 +17,7 @@ func (c *Controller) alterPartition(q request, req *wire.AlterPartitionRequest, 
 	res := &wire.AlterPartitionResponse{Partition: req.Partition, Correlation: req.Correlation}
 	p := c.image.Partition(req.Partition)
 	restarted := func(n id.Node) bool {
-		return (req.ISR &^ p.ISR).Has(n) && req.JoiningEpoch != 0 && c.image.Broker(n).Incarnation != req.JoiningEpoch
+		return (req.ISR &^ p.ISR).Has(n) && (c.replaced.Has(n) || req.JoiningEpoch != 0 && c.image.Broker(n).Incarnation != req.JoiningEpoch)
 	}
 	var records []record.Metadata
 	switch {
