@@ -45,7 +45,11 @@ func (b *Broker) receiveGroup(from id.Node, body wire.Body, env *replica.Env) bo
 			b.commitInTransaction(from, m, env)
 		}
 	case *wire.OffsetFetchRequest:
-		b.group.Fetch(from, m, env)
+		if r := b.groupsOf(m.Group); b.group.HoldFetch(from, m, r, env) {
+			b.after(r, env)
+		} else {
+			b.group.Fetch(from, m, env)
+		}
 	case *wire.OffsetRetentionCommand:
 		r := b.groupsOf(m.Group)
 		b.group.Expire(m, r, env)

@@ -203,6 +203,10 @@ func (c *Coordinator) Advanced(r *replica.Replica, env *replica.Env) {
 	for len(s.pending) > 0 && s.pending[0].end <= hw {
 		w := s.pending[0]
 		s.pending = s.pending[1:]
+		if fetch, held := w.reply.body.(*wire.OffsetFetchRequest); held {
+			c.Fetch(w.reply.to, fetch, env)
+			continue
+		}
 		w.commit(s, env)
 	}
 	s.checkReload(r, env)
@@ -303,6 +307,10 @@ func (p reply) answer(code wire.Code, env *replica.Env) {
 		env.Out.Send(p.to, &wire.LeaveGroupResponse{Group: req.Group, Code: code, Correlation: req.Correlation})
 	case *wire.OffsetCommitRequest:
 		env.Out.Send(p.to, &wire.OffsetCommitResponse{Group: req.Group, Partition: req.Partition, Code: code, Correlation: req.Correlation})
+	case *wire.OffsetFetchRequest: // only a refusal
+		res := &wire.OffsetFetchResponse{Group: req.Group, Partition: req.Partition, Code: code, Offset: -1, Epoch: -1}
+		res.Correlation = req.Correlation
+		env.Out.Send(p.to, res)
 	case *wire.TxnOffsetCommitRequest:
 		env.Out.Send(p.to, &wire.TxnOffsetCommitResponse{Partition: req.Partition, Code: code, Correlation: req.Correlation})
 	case *wire.LowerOffsetsRequest:
