@@ -68,7 +68,8 @@ func (OffsetReclamp) decision() Decision {
 			"transactions. Active groups rejoin, and a new leader repeats the lowering. An offset keeps its epoch if that is older."),
 		option("all-and-fence", "As all, and to the log end at every stop. A sync stays at or below the last stable offset. Each group "+
 			"coordinator stores a token that fences earlier syncs, so a failover waits for all of them. Replicas and mirrors "+
-			"remember where each discarded leader epoch was truncated. A position or a synced offset in such an epoch goes back there."))
+			"remember where each discarded leader epoch was truncated. A position or a synced offset in such an epoch goes back there. "+
+			"A group coordinator commits an empty batch before it gives a member an offset without an epoch."))
 }
 
 // LowersOffsets is D31 (offset-reclamp; section 9 of the design): whether the group offsets above a cut of the log are lowered
