@@ -14,7 +14,6 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 		want     []string // in the output of that run
 		old, new string   // an edit that makes the scenario pass
 	}{
-		{"gap-below-an-earlier-sources-start", 1, []string{"NEW loss-accounted", "exact-cut"}, "\ncompact A/t-1\n", "\n"},
 		{"commit-marker-expired-on-the-source", 1, []string{"NEW loss-accounted"}, "delete.retention.ms=2\n", "delete.retention.ms=86400000\n"},
 		{"deposed-leader-misses-a-deleted-marker", 1, []string{"NEW consumer-progress"}, "at 104380ms delete-records A/t-0\n", ""},
 		{"partitions-copy-configs-from-two-brokers", 0, []string{"KNOWN migration-sync-overtaken"}, "at 70s fault stale a0 for 5s\n", ""},

@@ -83,6 +83,8 @@ func set(t *testing.T, v reflect.Value) {
 		*x = (*x).At(5, 1)
 	case *[]*record.Batch:
 		*x = []*record.Batch{record.NewReset()}
+	case **Surplus:
+		*x = &Surplus{Batches: []*record.Batch{record.NewReset()}}
 	case *LogTail:
 		x.Last = record.NewReset()
 	case *[]EpochStart, *[]id.Topic:
