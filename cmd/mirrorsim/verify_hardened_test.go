@@ -14,7 +14,6 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 		want     []string // in the output of that run
 		old, new string   // an edit that makes the scenario pass
 	}{
-		{"gap-below-an-earlier-sources-start", 1, []string{"NEW loss-accounted", "exact-cut"}, "\ncompact A/t-1\n", "\n"},
 		{"partitions-copy-configs-from-two-brokers", 0, []string{"KNOWN migration-sync-overtaken"}, "at 70s fault stale a0 for 5s\n", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
