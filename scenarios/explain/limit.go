@@ -130,9 +130,9 @@ func describeLimit(l *mechanism.Limit) Finding {
 // limitClause says why a limit is outside the promise of hardened.
 func limitClause(name string) string {
 	for _, l := range mechanism.Limits() {
-		if l.Name == name && l.Breaks != nil {
-			return "hardened assumes that " + l.Breaks.Text
+		if l.Name == name {
+			return "a limit of hardened, which assumes that " + l.Breaks.Text
 		}
 	}
-	return "a limit of hardened, with no fix"
+	return "a limit of hardened" // a stored report can name one that has been fixed
 }

@@ -66,8 +66,6 @@ func TestClassifyAcceptsTheVariantsOfLimits(t *testing.T) {
 		"compacted":  bothCompacted,
 		"promoted":   bothCompacted,
 		"unrelated":  bothCompacted,
-		"chain":      "chain-follows-a-deposed-truncation",
-		"consumer":   "consumer-reads-a-deposed-leader",
 		"divergence": "divergence-below-the-log-start",
 		"follower":   "follower-rejoins-with-a-gap",
 		"migration":  "migration-sync-overtaken",

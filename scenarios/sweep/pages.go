@@ -89,7 +89,7 @@ func findingRows(findings []SweepFinding) (rows []webpage.Finding) {
 		case f.SameFix:
 			row.Title = "Another failure, which " + f.Label()
 		case f.Limit:
-			row.Name += ", a limit of hardened with no fix; see " + limitsPage
+			row.Name += ", a limit of hardened; see " + limitsPage
 		case f.fixedUpstream():
 			row.Name += ", fixed upstream"
 		}

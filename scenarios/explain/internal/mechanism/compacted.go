@@ -148,23 +148,6 @@ func (s *scene) copiedSuccessor(x logRecord, source events) bool {
 	})
 }
 
-// survivesOnOneReplica: the violated cluster compacted x and failed back to a source that had copied the gap, while one of its replicas
-// kept x. The newer record that had replaced x was truncated.
-func (s *scene) survivesOnOneReplica(x logRecord) bool {
-	lookup := s.failbackAfterCompacting(s.cluster, x)
-	if lookup == nil || typed.AsLookupReturned(lookup).Offset <= x.offset || s.on(s.sourceOf(lookup)).has(stores(x.equals)) {
-		return false
-	}
-	sinceCompaction := s.here.after(s.here.first(compactionOf(x.offset)))
-	if !slices.ContainsFunc(s.records(), func(y logRecord) bool { return x.isOlderThan(y) && sinceCompaction.has(truncationOf(y.offset)) }) {
-		return false
-	}
-	return s.here.has(stores(x.equals), func(e *event.Event) bool {
-		own := s.here.after(e).where(by(e.Node))
-		return !own.has(compactionOf(x.offset), x.isGoneAfter) && !own.has(truncationOf(x.offset))
-	})
-}
-
 // compactedForLostSuccessor: the named broker compacted x away while it had a newer record of its key. An unclean election then chose
 // another broker, which had x, and the named one truncated every such newer record.
 func (s *scene) compactedForLostSuccessor(x logRecord) bool {
@@ -193,18 +176,5 @@ func (s *scene) initialLogsShareNamedEpoch() bool {
 	})
 	return initial.has(func(e *event.Event) bool {
 		return typed.AsAppended(e).Batch.CRC != typed.AsAppended(&initial[0]).Batch.CRC
-	})
-}
-
-// earlierSourceHadTheGap: the violated cluster had compacted the named offset when it truncated for another source, which had compacted
-// that offset too.
-func (s *scene) earlierSourceHadTheGap() bool {
-	current, compacted := s.here.last(answeredLookup), compactionOf(s.offset())
-	return current != nil && s.here.has(answeredLookup, func(lookup *event.Event) bool {
-		source, since := s.sourceOf(lookup), s.here.after(lookup).before(current)
-		if source == s.sourceOf(current) || !since.has(removal) {
-			return false
-		}
-		return s.here.before(since.first(removal)).has(compacted) && s.on(source).before(since.first(removal)).has(compacted)
 	})
 }

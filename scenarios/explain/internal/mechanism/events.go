@@ -193,3 +193,18 @@ var (
 	// ownWrite selects the appends that create a batch, as opposed to copying one.
 	ownWrite = is(func(write typed.Appended) bool { return write.Origin.Creates() })
 )
+
+// registeredLeader returns the leader in the metadata log after the events of one partition on one cluster, or id.None.
+func (h events) registeredLeader() id.Node {
+	registration := h.last(kind(event.PartitionChanged))
+	if registration == nil {
+		return id.None
+	}
+	return typed.AsPartitionChanged(registration).Leader
+}
+
+// believesItLeads reports whether broker n takes itself for the leader after the events of one partition.
+func (h events) believesItLeads(n id.Node) bool {
+	role := h.last(by(n), kind(event.BecameLeader, event.BecameFollower, event.Recovered))
+	return role != nil && role.Kind == event.BecameLeader
+}

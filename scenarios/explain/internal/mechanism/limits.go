@@ -8,12 +8,12 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// Limit is a way in which hardened is known to violate a property.
+// Limit is a way in which hardened is known to violate a property once one of its assumptions is broken.
 type Limit struct {
 	Name       string // of its scenario in scenarios/corpus/limits
 	Title      string
-	Harm       string      // as in format.Finding
-	Breaks     *Assumption // nil if the scenario argues that brokers cannot avoid it
+	Harm       string // as in format.Finding
+	Breaks     Assumption
 	properties []string
 	evidence   fact
 }
@@ -23,23 +23,15 @@ var limits = []Limit{
 		Name:       "both-compacted-after-expiry",
 		Title:      "A key that both clusters have compacted is lost by an early promotion",
 		Harm:       "loss",
-		Breaks:     &withinDeleteRetention,
+		Breaks:     withinDeleteRetention,
 		properties: []string{"promotion-keeps", "electable-complete"},
 		evidence:   forEachNamedRecord((*scene).compactedOnBothClusters),
-	},
-	{
-		Name:       "old-value-on-one-replica",
-		Title:      "A failback leaves a compacted value on one replica only",
-		Harm:       "loss",
-		properties: []string{"promotion-keeps", "electable-complete", "client-records"},
-		evidence: all(either(shows(symptom.CompactedKey), anomaly("replica-differs")),
-			forEachNamedRecord((*scene).survivesOnOneReplica)),
 	},
 	{
 		Name:   "replica-misses-an-expired-marker",
 		Title:  "A replica that misses an expired transaction marker blocks or misleads read_committed consumers",
 		Harm:   "consumers",
-		Breaks: &withinDeleteRetention,
+		Breaks: withinDeleteRetention,
 		properties: []string{
 			"client-records", "client-transactions", "consumer-progress", "electable-complete", "group-offset", "no-open-transaction",
 			"promotion-keeps", "loss-accounted"},
@@ -56,66 +48,15 @@ var limits = []Limit{
 		Name:       "initial-state-shared-epoch",
 		Title:      "A refill mixes two clusters' batches of one leader epoch",
 		Harm:       "divergence",
-		Breaks:     &hardenedFromTheStart,
+		Breaks:     hardenedFromTheStart,
 		properties: []string{"log-matching"},
 		evidence:   all(shows(symptom.WrongRefill), (*scene).initialLogsShareNamedEpoch),
-	},
-	{
-		Name:       "chain-follows-a-deposed-truncation",
-		Title:      "A mirror follows the truncation of a source leader that is deposed",
-		Harm:       "recopy",
-		properties: []string{"exact-cut"},
-		evidence:   all(shows(symptom.NeedlessTruncation), (*scene).followsUndoneTruncation),
-	},
-	{
-		Name:       "gap-of-an-earlier-source",
-		Title:      "A compaction gap that one source could not refill is not refilled from the next",
-		Harm:       "divergence",
-		properties: []string{"exact-cut"},
-		evidence:   all(keptGap, (*scene).earlierSourceHadTheGap),
-	},
-	{
-		Name:       "consumer-reads-a-deposed-leader",
-		Title:      "A consumer that reads a deposed leader skips records after a failback",
-		Harm:       "consumers",
-		properties: []string{"group-offset"},
-		evidence:   all(skipsNewRecords, (*scene).readsDeposedLeader),
-	},
-	{
-		Name:       "consumer-asks-a-deposed-coordinator",
-		Title:      "A deposed group coordinator returns an offset that a failback has lowered",
-		Harm:       "consumers",
-		properties: []string{"group-offset"},
-		evidence:   all(skipsNewRecords, (*scene).asksDeposedCoordinator),
-	},
-	{
-		Name:       "expired-offset-loses-its-version",
-		Title:      "Once a synced group offset has expired, a deposed source coordinator can restore an older one",
-		Harm:       "bookkeeping",
-		properties: []string{"metadata-sync"},
-		evidence: all(shows(symptom.OutdatedSync), (*scene).replacesExpiredOffset, (*scene).writesWhatItRead,
-			(*scene).sourceReportedReplacedValue),
-	},
-	{
-		Name:       "sync-write-held-by-the-network",
-		Title:      "A config write that the network holds takes effect after the source has changed the value",
-		Harm:       "bookkeeping",
-		properties: []string{"metadata-sync"},
-		// The controller must refuse a write that a later sync has overtaken.
-		evidence: all(shows(symptom.ForeignValue), (*scene).writesWhatItRead, (*scene).writeWasHeld, not((*scene).configWriteWasOvertaken)),
-	},
-	{
-		Name:       "compaction-lags-conflict",
-		Title:      "The destination refuses the source's configs, because one compaction lag conflicts with its own value of the other",
-		Harm:       "unavailable",
-		properties: []string{"metadata-sync", "reaches-desired", "lag-drains", "fault-isolation", "promoted-configs", "mirror-complete"},
-		evidence:   (*scene).syncConflictsWithOwnLag,
 	},
 	{
 		Name:       "migration-sync-overtaken",
 		Title:      "A delayed or stale response from an unmodified source restores older metadata",
 		Harm:       "bookkeeping",
-		Breaks:     &hardenedFromTheStart,
+		Breaks:     hardenedFromTheStart,
 		properties: []string{"metadata-sync"},
 		evidence: all((*scene).hasUnmodifiedSource, either(
 			all(shows(symptom.OutdatedSync), (*scene).writesWhatItRead,
@@ -126,7 +67,7 @@ var limits = []Limit{
 		Name:       "migration-source-without-a-leader",
 		Title:      "An unmodified source keeps Kafka's bug that leaves a partition without a leader",
 		Harm:       "unavailable",
-		Breaks:     &hardenedFromTheStart,
+		Breaks:     hardenedFromTheStart,
 		properties: []string{"isr-heals", "reaches-desired", "lag-drains", "consumer-progress", "becomes-writable", "fault-isolation"},
 		evidence: either(
 			(*scene).lostLeaderOnUnmodifiedCluster,
@@ -136,7 +77,7 @@ var limits = []Limit{
 		Name:       "migration-lme-in-own-epoch",
 		Title:      "After an unclean election, the copy of an unmodified source cannot be aligned again",
 		Harm:       "unavailable",
-		Breaks:     &hardenedFromTheStart,
+		Breaks:     hardenedFromTheStart,
 		properties: []string{"reaches-desired", "lag-drains"},
 		evidence:   all((*scene).awaitsConfirmingFetch, (*scene).asksUnmodifiedSourceForOwnEpoch),
 	},
@@ -144,7 +85,7 @@ var limits = []Limit{
 		Name:       "divergence-below-the-log-start",
 		Title:      "In an unmodified cluster, a follower misses a divergence among deleted records, and keeps their producer state",
 		Harm:       "consumers",
-		Breaks:     &hardenedFromTheStart,
+		Breaks:     hardenedFromTheStart,
 		properties: []string{"cross-check", "loss-accounted", "consumer-progress"},
 		evidence:   all((*scene).onUnmodifiedCluster, either((*scene).acknowledgesUntruncatedWrite, hangingTransaction)),
 	},
@@ -152,7 +93,7 @@ var limits = []Limit{
 		Name:       "migration-follower-starts-above-a-record",
 		Title:      "After an unclean election in an unmodified cluster, a follower with an empty log skips new records",
 		Harm:       "loss",
-		Breaks:     &hardenedFromTheStart,
+		Breaks:     hardenedFromTheStart,
 		properties: []string{"electable-complete", "durability", "linearizable-log", "loss-accounted"},
 		evidence:   all((*scene).onUnmodifiedCluster, either((*scene).resumesAboveNamedOffset, (*scene).fetchesAboveNamedOffset)),
 	},
@@ -160,7 +101,7 @@ var limits = []Limit{
 		Name:       "refused-isr-change-arrives-late",
 		Title:      "In an unmodified cluster, a late copy of a refused AlterPartition request adds a lagging replica to the ISR",
 		Harm:       "loss",
-		Breaks:     &hardenedFromTheStart,
+		Breaks:     hardenedFromTheStart,
 		properties: []string{"durability", "electable-complete", "linearizable-log", "loss-accounted", "cross-check", "client-records"},
 		evidence:   all(lossOnElection, (*scene).onUnmodifiedCluster, (*scene).joinsByRefusedRequest),
 	},
@@ -168,7 +109,7 @@ var limits = []Limit{
 		Name:       "abort-lost-in-an-unclean-election",
 		Title:      "In an unmodified cluster, an unclean election commits a record that a replica compacts away as aborted",
 		Harm:       "loss",
-		Breaks:     &hardenedFromTheStart,
+		Breaks:     hardenedFromTheStart,
 		properties: []string{"electable-complete"},
 		evidence:   all((*scene).onUnmodifiedCluster, forEachNamedRecord((*scene).compactedUnderLostAbort)),
 	},
@@ -176,7 +117,7 @@ var limits = []Limit{
 		Name:       "follower-rejoins-with-a-gap",
 		Title:      "In an unmodified cluster, a follower rejoins the ISR without a record that it compacted away before an unclean election",
 		Harm:       "loss",
-		Breaks:     &hardenedFromTheStart,
+		Breaks:     hardenedFromTheStart,
 		properties: []string{"loss-accounted"},
 		evidence:   all((*scene).onUnmodifiedCluster, forEachNamedRecord((*scene).compactedForLostSuccessor)),
 	},
@@ -202,7 +143,7 @@ func LimitBehind(s *format.Scenario, o runner.Options, p runner.Problem) (*Limit
 func (s *scene) limit() *Limit {
 	for i := range limits {
 		l := &limits[i]
-		if slices.Contains(l.properties, s.property) && (l.Breaks == nil || l.Breaks.isBroken(s)) && l.evidence(s) {
+		if slices.Contains(l.properties, s.property) && l.Breaks.isBroken(s) && l.evidence(s) {
 			return l
 		}
 	}

@@ -3,7 +3,6 @@ package mechanism
 import (
 	"slices"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -104,13 +103,6 @@ func (s *scene) requestFor(write *event.Event) (request syncRequest, found bool)
 		}
 	}
 	return syncRequest{}, false
-}
-
-// writeWasHeld: the request for the revealing config write was in the network for longer than the checker lets a sync take.
-func (s *scene) writeWasHeld() bool {
-	write := s.revealing()
-	request, found := s.requestFor(write)
-	return found && write.Kind == event.ConfigChanged && request.at-request.sent > ledger.SyncSettles
 }
 
 // requests returns the correlation id of d, if it is a sync's request for the write of a config or of a group's offset.

@@ -50,7 +50,6 @@ func everyMarker(from, to record.Control) rewrite {
 const (
 	lostAbort                = "abort-lost-in-an-unclean-election"
 	rejoinsWithGap           = "follower-rejoins-with-a-gap"
-	heldWrite                = "sync-write-held-by-the-network"
 	promotedAfterMissedAbort = "variants/replica-leads-after-one-that-missed-an-abort"
 	expiredCommit            = "variants/replica-truncates-a-commit-that-has-expired"
 	refilledWithoutMarker    = "variants/replica-spreads-an-open-transaction-by-a-refill"
@@ -78,22 +77,9 @@ var otherCausesOfLimits = map[string][]otherCause{
 		{rejoinsWithGap, "loss-accounted", "the cleaner removes a record that has no successor",
 			without(is(func(write typed.Appended) bool { return write.BaseOffset > 2 }))},
 	},
-	"compaction-lags-conflict": {
-		{"compaction-lags-conflict", "metadata-sync", "the controller refuses values that do not conflict",
-			withoutOn("B", kind(event.ConfigChanged))},
-	},
-	heldWrite: {
-		{heldWrite, "metadata-sync", "the broker sends an old value late",
-			everyMessage(func(_ *scene, d *delivery, _ *wire.IncrementalAlterConfigsRequest) { d.sent = d.at })},
-		{heldWrite, "metadata-sync", "the sync writes a config that it has not read", sourceReportsNoConfigs},
-	},
 	"both-compacted-after-expiry": {
 		{"both-compacted-after-expiry", "promotion-keeps", "the cleaner removes the failover's value before it expires", byKey},
 		{"both-compacted-after-expiry", "promotion-keeps", "the refill skips a record of the source", withoutOn("B", kind(event.Compacted))},
-	},
-	"old-value-on-one-replica": {
-		{"old-value-on-one-replica", "electable-complete", "the key's newer value is lost, but not by a truncation",
-			every(func(cut *typed.Truncated) { cut.LogEnd, cut.LogEndBefore = cut.LogEnd+100, cut.LogEndBefore+100 })},
 	},
 	"replica-misses-an-expired-marker": {
 		{"replica-misses-an-expired-marker", "client-transactions", "the follower skips a marker that exists", without(kind(event.Compacted))},
@@ -117,29 +103,6 @@ var otherCausesOfLimits = map[string][]otherCause{
 					s.history[i].At++
 				}
 			}},
-	},
-	"chain-follows-a-deposed-truncation": {
-		{"chain-follows-a-deposed-truncation", "exact-cut", "the mirror truncates although its source has not", withoutOn("A", removal)},
-	},
-	"gap-of-an-earlier-source": {
-		{"gap-of-an-earlier-source", "exact-cut", "the first source could have refilled the gap", withoutOn("B", kind(event.Compacted))},
-	},
-	"consumer-reads-a-deposed-leader": {
-		{"consumer-reads-a-deposed-leader", "group-offset", "the current leader serves truncated records",
-			each(func(s *scene, e *event.Event, read *typed.ConsumerRead) {
-				read.Broker = s.here.before(e).registeredLeader()
-			})},
-	},
-	"consumer-asks-a-deposed-coordinator": {
-		{"consumer-asks-a-deposed-coordinator", "group-offset", "the coordinator that lowered the offset returns the old one",
-			everyMessage(func(s *scene, d *delivery, _ *wire.OffsetFetchResponse) {
-				d.from = s.here.last(is(func(commit typed.OffsetStored) bool { return commit.Origin == record.CommitLower })).Node
-			})},
-	},
-	"expired-offset-loses-its-version": {
-		{"expired-offset-loses-its-version", "metadata-sync", "the coordinator ignores the version of an offset that it has",
-			without(is(func(commit typed.OffsetStored) bool { return commit.Tombstone }))},
-		{"expired-offset-loses-its-version", "metadata-sync", "the sync commits an older offset than it has read", sourceReportsNewOffset},
 	},
 	"migration-sync-overtaken": {
 		{"migration-sync-overtaken", "metadata-sync", "the sync commits an older offset than it has read", sourceReportsNewOffset},

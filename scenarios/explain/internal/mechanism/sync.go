@@ -79,15 +79,3 @@ func (s *scene) reverseMirrorWritesACL() bool {
 	source := s.ledger.Metadata.SourceCluster(here, write.Mirror)
 	return int(source) < len(s.ledger.Metadata.Sources) && slices.Contains(s.ledger.Metadata.Sources[source], here)
 }
-
-// replacesExpiredOffset: the group's offset had expired on this cluster when the mirror committed the revealing one.
-func (s *scene) replacesExpiredOffset() bool {
-	write := s.revealing()
-	if write == nil || write.Kind != event.OffsetCommitted {
-		return false
-	}
-	group := typed.AsOffsetCommitted(write).Group
-	stores := s.here.before(write).where(is(func(commit typed.OffsetStored) bool { return commit.Group == group }))
-	previous := stores.before(stores.last()).last()
-	return previous != nil && typed.AsOffsetStored(previous).Tombstone
-}
