@@ -132,6 +132,9 @@ func (h *history) mayAlignPaused(m *Mirror, t id.Topic, from, to int) bool {
 // mayCopy reports whether m can have written the answer's value after position since.
 func (h *history) mayCopy(m *Mirror, a answer, since int) bool {
 	k, included := a.key, h.includes(m, a.key)
+	if a.value == unset && k.kind == event.ConfigValue {
+		return included && h.mayDisplace(m, a, since)
+	}
 	if a.value == unset { // only the deletion of an ACL is mirrored
 		return k.kind == event.ACLValue && included && h.maySync(m, k, since, a.at)
 	}
