@@ -19,6 +19,7 @@ type member struct {
 	succeeds   bool   // it waits for the session of the group's previous member
 	generation int32
 	beat       bool           // a heartbeat is due
+	overdue    bool           // it has been due for an interval, and precedes offset fetches: Java's heartbeats have their own thread
 	busy       bool           // a processor has records to finish before it leaves
 	todo       []id.Partition // whose positions are to be committed, in order
 	ops        []groupOp      // commands, in order; the first one is under way
@@ -113,13 +114,14 @@ func (g *groupConsumer) next(m *member) wire.Body {
 			Offset: r.position, Epoch: r.epoch, Expected: wire.AnyVersion, Correlation: n}
 	case m.leaving() && !m.busy:
 		return &wire.LeaveGroupRequest{Group: g.group(), Member: m.id, Correlation: n}
-	case m.beat: // Java's heartbeat thread does not wait for offset fetches, which unlike commits do not renew the session
-		return &wire.HeartbeatRequest{Group: g.group(), Member: m.id, Generation: m.generation, Correlation: n}
 	}
 	for _, p := range m.partitions {
-		if r := g.reader(m.cluster, p); r.phase == resuming && !r.processing {
+		if r := g.reader(m.cluster, p); r.phase == resuming && !r.processing && !m.overdue {
 			return &wire.OffsetFetchRequest{Group: g.group(), Member: m.id, Partition: p, RequireStable: g.transactional, Correlation: n}
 		}
+	}
+	if m.beat {
+		return &wire.HeartbeatRequest{Group: g.group(), Member: m.id, Generation: m.generation, Correlation: n}
 	}
 	return nil
 }
@@ -179,7 +181,7 @@ func (g *groupConsumer) firedMember(m *member, k timerKind, out *node.Effects) {
 	case groupRetryTimer:
 		m.waiting = false
 	case heartbeatTimer:
-		m.beat = true
+		m.beat, m.overdue = true, m.beat
 		out.Arm(m.timer(heartbeatTimer), g.settings.GroupSession/heartbeats, 0)
 	case groupDeadlineTimer:
 		m.ops[0].code, m.todo = wire.RequestTimedOut, nil
@@ -204,7 +206,7 @@ func (m *member) timer(k timerKind) node.Timer { return timer(k, m.cluster, id.P
 
 func (m *member) appendState(dst []byte) []byte {
 	dst = word(dst, uint64(m.cluster)<<48|uint64(m.coordinator)<<40|uint64(m.tries)<<32|uint64(m.turn)<<24|
-		flags(m.joined, m.beat, m.asking != 0, m.waiting, m.busy, m.listed, m.succeeds))
+		flags(m.joined, m.beat, m.asking != 0, m.waiting, m.busy, m.listed, m.succeeds, m.overdue))
 	dst = word(dst, uint64(m.id)<<32|uint64(uint32(m.generation)))
 	dst = word(dst, uint64(len(m.partitions))<<32|uint64(len(m.todo))<<16|uint64(len(m.ops)))
 	for _, p := range m.partitions {

@@ -56,13 +56,13 @@ func (g *groupConsumer) succeeded(m *member, body wire.Body, out *node.Effects) 
 	case *wire.FindCoordinatorResponse:
 		m.coordinator = b.Coordinator
 	case *wire.JoinGroupResponse:
-		m.joined, m.generation = true, b.Generation
+		m.joined, m.generation, m.overdue = true, b.Generation, false
 		out.Report(typed.GroupJoined{Cluster: m.cluster, Generation: m.generation}.Pack())
 		g.halt(m, out)
 		out.Arm(m.timer(heartbeatTimer), g.settings.GroupSession/heartbeats, 0)
 		out.Arm(m.timer(commitTimer), g.settings.GroupCommit, 0)
 	case *wire.HeartbeatResponse:
-		m.beat = false
+		m.beat, m.overdue = false, false
 	case *wire.LeaveGroupResponse:
 		g.ended(m, out)
 	case *wire.OffsetCommitResponse:
