@@ -164,11 +164,11 @@ func TestAViolationWithoutTheMechanismIsNoLimit(t *testing.T) {
 		edits  []string
 		option string
 	}{
-		"variants/migration-sync-from-a-stale-broker":  {[]string{" unmodified\n", "\n"}, "sync-recheck=none"},
-		"variants/migration-write-of-a-deleted-config": {[]string{" unmodified\n", "\n"}, "sync-recheck=none"},
-		"migration-sync-overtaken":                     {[]string{" unmodified\n", "\n"}, "sync-recheck=none"},
-		"both-compacted-after-expiry":                  {[]string{" keep=1,2,3", ""}, "failover-compaction=across"},
-		"abort-lost-in-an-unclean-election":            {[]string{" unmodified\n", "\n"}, "divergence=truncate absent-replica=fetch-only"},
+		"variants/migration-sync-from-a-stale-broker": {[]string{" unmodified\n", "\n"}, "sync-recheck=none"},
+		"../migration-write-of-a-deleted-config":      {[]string{" unmodified\n", "\n"}, "sync-recheck=none"},
+		"migration-sync-overtaken":                    {[]string{" unmodified\n", "\n"}, "sync-recheck=none"},
+		"both-compacted-after-expiry":                 {[]string{" keep=1,2,3", ""}, "failover-compaction=across"},
+		"abort-lost-in-an-unclean-election":           {[]string{" unmodified\n", "\n"}, "divergence=truncate absent-replica=fetch-only"},
 	} {
 		s, d := limitScenario(name, c.edits...), design("hardened", strings.Fields(c.option)...)
 		trial := newTrial(s, runner.Options{})

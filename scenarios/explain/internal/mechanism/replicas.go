@@ -237,7 +237,8 @@ func (s *scene) missesDeletedDivergence(broker id.Node, offset int64) bool {
 	}
 	later := s.here.after(replaced)
 	deleted := later.first(by(replaced.Node), is(func(move typed.StartMoved) bool { return move.LogStart > offset }))
-	return deleted != nil && !later.before(deleted).has(by(replaced.Node), acceptedFetchOf(broker))
+	coversOffset := is(func(response typed.FetchAnswered) bool { return response.FetchOffset > offset })
+	return deleted != nil && !later.before(deleted).has(by(replaced.Node), acceptedFetchOf(broker), coversOffset)
 }
 
 // keepsDeletedTransaction: the named broker had deleted the first batch of the open transaction when another broker truncated that
