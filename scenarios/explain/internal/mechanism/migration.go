@@ -207,7 +207,7 @@ func (s *scene) lostLeaderOnUnmodifiedCluster() bool {
 	return false
 }
 
-// transactionLostALeader: the same has happened to a partition of the named client's last transaction, which can then take no marker.
+// transactionLostALeader: that holds for a partition of the named client's last transaction, which can then take no marker.
 func (s *scene) transactionLostALeader() bool {
 	var partitions []id.Partition
 	for _, e := range s.here.where(kind(event.Appended)) {
@@ -217,9 +217,7 @@ func (s *scene) transactionLostALeader() bool {
 			}
 		}
 	}
-	return s.clusters[s.cluster].Unmodified && slices.ContainsFunc(partitions, func(p id.Partition) bool {
-		return s.at(s.cluster, p).minISRChangedWithoutLeader()
-	})
+	return slices.ContainsFunc(partitions, func(p id.Partition) bool { return s.at(s.cluster, p).lostLeaderOnUnmodifiedCluster() })
 }
 
 // awaitsConfirmingFetch: the leader has fetched since its last lookup, and its alignment has not finished.
