@@ -1,6 +1,7 @@
 package plog
 
 import (
+	"cmp"
 	"slices"
 
 	"mirrorsim/model/record"
@@ -56,29 +57,40 @@ func (l *Log) suspectGapsBelow(offset int64) {
 	}
 }
 
-// NewestValues returns the batches in a range, reduced to the wanted records that are neither aborted nor superseded in this log. A record
-// of an open transaction supersedes nothing. Batches that cannot be read are left out.
+// NewestValues returns the batches in a range, reduced to the wanted records that are the newest committed ones of their keys. It adds
+// their COMMIT markers, without which another log would take their transactions for open. Batches that cannot be read are left out.
 func (l *Log) NewestValues(from, to int64, wanted func(offset int64) bool) (batches []*record.Batch) {
 	superseded := map[recordKey]bool{}
+	markers := map[int64]*record.Batch{} // the next one of each producer
 	for _, b := range slices.Backward(l.files.Batches[l.find(from):]) {
-		if !b.IsData() || b.Raw != nil || !b.Intact() || l.aborted(b) {
+		if b.Control == record.Commit || b.Control == record.Abort {
+			markers[b.ProducerID] = b
+		}
+		marker := markers[b.ProducerID]
+		committed := !b.Transactional || marker != nil && marker.Control == record.Commit && marker.Intact() && !l.aborted(b)
+		if !committed || !b.IsData() || b.Raw != nil || !b.Intact() {
 			continue
 		}
-		open := l.state.Current(b.ProducerID)
-		decided := open == nil || b.Last < open.Start
 		keep := make([]bool, b.Size())
 		for i := b.Size() - 1; i >= 0; i-- {
 			key, offset := keyOf(b, i), b.OffsetOf(i)
 			keep[i] = !superseded[key] && from <= offset && b.Last < to && wanted(offset)
-			superseded[key] = superseded[key] || decided
+			superseded[key] = true
 		}
-		if slices.Contains(keep, true) {
-			batches = append(batches, b.Compact(func(i int) bool { return keep[i] }))
+		if !slices.Contains(keep, true) {
+			continue
+		}
+		batches = append(batches, b.Compact(func(i int) bool { return keep[i] }))
+		if b.Transactional && !slices.Contains(batches, marker) {
+			batches = append(batches, marker)
 		}
 	}
-	slices.Reverse(batches)
+	slices.SortFunc(batches, func(a, b *record.Batch) int { return cmp.Compare(a.Base, b.Base) })
 	return batches
 }
+
+// IsOpenBelow reports whether a transaction that began below offset has no marker in this log.
+func (l *Log) IsOpenBelow(offset int64) bool { return l.state.LastStable(offset) < offset }
 
 // clampCleaned is called when the log end offset may have fallen. A log that refills its gaps remembers that they rely on records above it.
 func (l *Log) clampCleaned() {

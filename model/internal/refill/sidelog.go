@@ -178,7 +178,7 @@ func (s *SideLog) AppendState(dst []byte) []byte {
 	for _, b := range slices.Concat(s.batches, s.compared.surplus) {
 		digest = event.MixBatch(digest, b)
 	}
-	for _, v := range [...]int64{s.from, s.to, s.next, int64(digest), int64(len(s.batches))} {
+	for _, v := range [...]int64{s.from, s.to, s.next, int64(digest), int64(len(s.batches)), s.compared.openBelow} {
 		dst = binary.AppendVarint(dst, v)
 	}
 	for _, v := range [...]version{s.read, s.followed, s.compared.with} {

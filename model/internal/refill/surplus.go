@@ -16,21 +16,31 @@ import (
 type comparison struct {
 	with    version
 	surplus []*record.Batch // until the leader has responded to it; never changed in place
+
+	// openBelow is the end of the compared range if a transaction was open in it, or else 0. Its records may yet become a surplus.
+	openBelow int64
 }
 
 // DefersAppend merges the side log, and reports whether a follower has to fetch again before it appends the batches of res: to read the
 // leader's suspect range, or to send its surplus. res continues the log, and Defers has let it pass.
 func (s *SideLog) DefersAppend(log *plog.Log, res *wire.FetchResponse, out *node.Effects) bool {
 	from, to := max(log.Start(), res.LogStart), min(log.End(), res.SuspectEnd)
-	due := from < to && s.compared.with != versionOf(res)
+	decided := s.compared.openBelow > 0 && !log.IsOpenBelow(s.compared.openBelow)
 	theirs, complete := s.batches, s.hasRead(from, to)
 	s.MergeInto(log, out)
-	if due && !complete {
+	switch {
+	case from >= to:
+		s.compared = comparison{with: versionOf(res)}
+	case s.compared.with == versionOf(res) && !decided:
+		s.compared.surplus = nil
+	case !complete:
 		return s.start(log, from, to)
-	}
-	s.compared = comparison{with: versionOf(res)}
-	if due {
-		s.compared.surplus = log.NewestValues(from, to, func(offset int64) bool { return !holds(theirs, offset) })
+	default:
+		lacking := func(offset int64) bool { return !holds(theirs, offset) }
+		s.compared = comparison{with: versionOf(res), surplus: log.NewestValues(from, to, lacking)}
+		if log.IsOpenBelow(to) {
+			s.compared.openBelow = to
+		}
 	}
 	return len(s.compared.surplus) > 0
 }
