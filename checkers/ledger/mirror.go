@@ -246,8 +246,11 @@ func (ms *Mirrors) foldLoaded(pt *Part, c id.Cluster, e *event.Event) {
 	for i := range s.Log {
 		for k := range s.Log[i].Batch.States {
 			x := &s.Log[i].Batch.States[k]
-			cp := ms.ledger.addPart(x.Partition).In[c]
+			part := ms.ledger.addPart(x.Partition)
+			cp, current := part.In[c], ms.ledger.Topic(part).Mirror[c]
 			switch {
+			case x.Kind == record.MirrorPartitionState && x.Mirror != current && cp.Entry(current).state != record.Unknown:
+				// The topic has moved on to another mirror, whose states can be in another partition of __mirror_state.
 			case x.Kind == record.MirrorPartitionState && x.Tombstone:
 				cp.commit(record.Unknown)
 			case x.Kind == record.MirrorPartitionState:
