@@ -68,6 +68,7 @@ func TestClassifyAcceptsTheVariantsOfLimits(t *testing.T) {
 		"unrelated":  bothCompacted,
 		"divergence": "divergence-below-the-log-start",
 		"follower":   "follower-rejoins-with-a-gap",
+		"gap":        "migration-gap-is-not-refilled",
 		"migration":  "migration-sync-overtaken",
 		"refused":    "refused-isr-change-arrives-late",
 		"replica":    "replica-misses-an-expired-marker",

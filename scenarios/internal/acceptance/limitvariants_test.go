@@ -21,6 +21,7 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		"replica-misses-a-marker-without-a-mirror": {"consumer-progress"},
 		"follower-rejoins-without-a-reused-offset": {"loss-accounted"},
 		"divergence-expires-before-a-retry":        {"cross-check"},
+		"gap-of-an-unmodified-sources-own-cleaner": {"exact-cut"},
 		"divergence-hides-a-marker":                {"consumer-progress"},
 		"divergence-of-a-deposed-leader":           {"consumer-progress"},
 		"migration-config-write-held-up":           {"metadata-sync"},

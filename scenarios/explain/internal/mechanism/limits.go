@@ -74,6 +74,14 @@ var limits = []Limit{
 			all(shows(symptom.UnfinishedTransaction), (*scene).transactionLostALeader)),
 	},
 	{
+		Name:       "migration-gap-is-not-refilled",
+		Title:      "After an unclean election, the copy of an unmodified source keeps a compaction gap that it has copied",
+		Harm:       "loss",
+		Breaks:     hardenedFromTheStart,
+		properties: []string{"exact-cut"},
+		evidence:   all(keptGap, (*scene).copiedGapOfUnmodifiedSource),
+	},
+	{
 		Name:       "migration-lme-in-own-epoch",
 		Title:      "After an unclean election, the copy of an unmodified source cannot be aligned again",
 		Harm:       "unavailable",

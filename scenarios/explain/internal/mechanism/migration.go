@@ -249,3 +249,14 @@ func (s *scene) asksUnmodifiedSourceForOwnEpoch() bool {
 		return own && kept && s.here.after(elected).has(stopped)
 	})
 }
+
+// copiedGapOfUnmodifiedSource: an unmodified source compacted the named batch, and an unclean election has since chosen another of its
+// brokers. The violated cluster has not compacted that batch itself, which it would know of.
+func (s *scene) copiedGapOfUnmodifiedSource() bool {
+	source, compacts := s.on(s.facts.Peer), compactionOf(s.offset())
+	compaction := source.first(compacts)
+	if !s.clusters[s.facts.Peer].Unmodified || compaction == nil || s.here.has(compacts) {
+		return false
+	}
+	return source.after(compaction).has(uncleanElection)
+}

@@ -124,6 +124,12 @@ var otherCausesOfLimits = map[string][]otherCause{
 				}
 			})},
 	},
+	"migration-gap-is-not-refilled": {
+		{"migration-gap-is-not-refilled", "exact-cut", "the mirror skips a batch that the source has never compacted",
+			without(kind(event.Compacted))},
+		{"migration-gap-is-not-refilled", "exact-cut", "a clean election brings the batch back",
+			every(func(change *typed.PartitionChanged) { change.Cause = event.CleanElection })},
+	},
 	"migration-lme-in-own-epoch": {
 		{"migration-lme-in-own-epoch", "reaches-desired", "the alignment is stuck on a mirrored epoch",
 			every(func(response *typed.FetchAnswered) { response.LastFetchedEpoch = 0 })},
