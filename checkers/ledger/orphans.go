@@ -3,6 +3,7 @@ package ledger
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/facts/book"
 	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/model/id"
@@ -48,6 +49,10 @@ func (ac *Accounting) orphans(pt *Part) []Loss {
 			continue
 		}
 		lost.Add(g.Cluster, g.Batch.Compact(func(k int) bool {
+			w := pt.book.Find(book.Key{Offset: g.Batch.OffsetOf(k), Record: g.Batch.Records[k]})
+			if w != nil && w.RemovedBy.Has(g.Cluster) && !w.KeptByProduction { // a replica without the newer record deleted it on purpose
+				return false
+			}
 			newer := active.Log(committed.Supersedes(g.Batch.Records[k].Key, g.Batch.Base)) // a fault may have removed the newer value
 			return final.lacksKey(g.Batch, k) && ac.ledger.Histories.DamageTo(newer) == "" && !slices.ContainsFunc(lost.Live, func(o Loss) bool {
 				return slices.Contains(o.Batch.Records, g.Batch.Records[k]) // another replica orphaned it too
