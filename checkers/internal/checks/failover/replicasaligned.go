@@ -29,11 +29,13 @@ type truncatedBatch struct {
 	index      uint64
 	followed   bool   // every electable replica has dropped it. Until then a new leader may still have it, and truncates it in turn
 	everywhere bool   // it must be gone from replicas outside the ISR too
+	recopied   bool   // a deposed leader has mirrored it again while the source had it, so it may rightly return with an election
 	assigned   id.Set // the replicas that the leader could wait for
 }
 
 func (x *replicasAligned) observe(f fact, r *checks.Reporter) {
 	h := f.About()
+	x.removed = slices.DeleteFunc(x.removed, func(g truncatedBatch) bool { return g.recopied && h.History.Holds(g.batch) })
 	switch f := f.(type) {
 	case *stateChanged:
 		x.stateChanged(f, r)
@@ -56,6 +58,8 @@ func (x *replicasAligned) observe(f fact, r *checks.Reporter) {
 			x.removed[i].followed = false // from a fetch response that was in flight
 		} else if i >= 0 && f.Leads {
 			x.removed = slices.Delete(x.removed, i, i+1)
+		} else if i >= 0 && f.FromSource && f.sourceHas(f.Batch) {
+			x.removed[i].recopied = true
 		}
 	case *accepted:
 		x.dropShared(h.at, r)
@@ -181,8 +185,8 @@ func (x *replicasAligned) check(f *Head, from int64, r *checks.Reporter) {
 
 func (x *replicasAligned) appendState(dst []byte) []byte {
 	for _, g := range x.removed {
-		dst = checks.AppendInts(dst, g.batch.Base<<2|checks.Bits(g.followed, g.everywhere), int64(g.batch.CRC), int64(g.assigned))
-		dst = checks.AppendInts(dst, int64(g.batch.LeaderEpoch))
+		dst = checks.AppendInts(dst, g.batch.Base<<3|checks.Bits(g.followed, g.everywhere, g.recopied), int64(g.batch.CRC))
+		dst = checks.AppendInts(dst, int64(g.assigned), int64(g.batch.LeaderEpoch))
 	}
 	return checks.AppendInts(dst, int64(len(x.removed))<<1|checks.Bits(x.aligning))
 }

@@ -120,6 +120,27 @@ var replicasAlignedCases = []StateCase{
 		b.Cut(ClusterA, 2, event.Diverged)
 		b.Elect(ClusterB, B1, event.CleanElection)
 	}},
+	{"a deposed leader mirrors it again and is elected, and the source has lost it since", property.NotExercised, "", func(b *Builder) {
+		gone := deposedAfterTruncation(b)
+		b.Append(B0, gone, event.FromMirror)
+		b.Cut(ClusterA, 2, event.Diverged)
+		b.Elect(ClusterB, B0, event.CleanElection)
+		b.HighWatermark(B0, 3)
+	}},
+	{"a deposed leader appends it after the source has lost it, and is elected", property.Violated, "", func(b *Builder) {
+		gone := deposedAfterTruncation(b)
+		b.Cut(ClusterA, 2, event.Diverged)
+		b.Append(B0, gone, event.FromMirror)
+		b.Elect(ClusterB, B0, event.CleanElection)
+		b.HighWatermark(B0, 3)
+	}},
+	{"a deposed leader mirrors it again, and keeps it below its successor's high watermark", property.Violated, "", func(b *Builder) {
+		gone := deposedAfterTruncation(b)
+		b.Append(B0, gone, event.FromMirror)
+		b.Cut(ClusterA, 2, event.Diverged)
+		b.Append(B1, b.Data(P1, 1, -1, -1).At(2, 0), event.FromMirror)
+		b.HighWatermark(B1, 3)
+	}},
 	{"what was removed is the source's, and a leader that had not followed keeps it", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.Fetch(ClusterB, true)
@@ -180,6 +201,16 @@ var replicasAlignedCases = []StateCase{
 		b.Append(B0, b.Data(P1, 1, -1, -1).At(2, 0), event.FromMirror)
 		b.Replicate(ClusterB)
 	}},
+}
+
+// deposedAfterTruncation has B truncate its batch at offset 2, and elect b1 in place of b0. It returns that batch.
+func deposedAfterTruncation(b *Builder) *record.Batch {
+	three(b)
+	gone := b.Logs[B0][2]
+	b.Fetch(ClusterB, true)
+	b.Cut(ClusterB, 2, event.Diverged)
+	b.Elect(ClusterB, B1, event.CleanElection)
+	return gone
 }
 
 // startedAnew has B's leader start its log anew at 4, above what it has mirrored, and b1, which has not, elected.
