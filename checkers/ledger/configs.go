@@ -16,6 +16,9 @@ type TopicConfig struct {
 	Index  uint64      // of the event that says so
 	Asked  id.Duration // when a user set or deleted it last
 
+	// conflictEnded is when this compaction lag last gave up a value that conflicted with the source's other one, or 0.
+	conflictEnded id.Duration
+
 	// loweredFrom is the min.insync.replicas before the latest changes that have all lowered it, or 0.
 	loweredFrom uint8
 
@@ -49,6 +52,10 @@ func (md *Metadata) foldConfig(e *event.Event, c id.Cluster) {
 	*config = TopicConfig{Set: change.Set, Number: change.Value, Since: e.At, Index: e.Index, Asked: config.Asked}
 	if byUser := change.ByMirror == 0; byUser {
 		config.Asked = e.At
+	}
+	config.conflictEnded = md.ledger.Was.Config.conflictEnded
+	if source := md.SourceCluster(c, t.Mirror[c]); source != NoCluster && t.conflictsWith(source, change.Config, md.ledger.Was.Config) {
+		config.conflictEnded = e.At
 	}
 	if change.Config == record.MinInsyncReplicas {
 		before := t.MinISR[c]

@@ -53,7 +53,7 @@ var fieldRules = []rule{
 
 	{omitted, "a virtual time: worlds that differ only in times are merged by design", `
 		Ledger.Now Metadata.LastChange Servers.changed spread.known spread.clearFrom spread.slowness
-		Topic.DesiredAt partitionCount.Since partitionCount.Asked TopicConfig.Since TopicConfig.Asked
+		Topic.DesiredAt partitionCount.Since partitionCount.Asked TopicConfig.Since TopicConfig.Asked TopicConfig.conflictEnded
 		ACLBinding.Since ACLBinding.Asked mirrorSyncs.Recent retry.Since retry.undisturbed sides.since sides.total Transaction.at
 		Writes.Timeouts Entry.AppendedAt Shadow.TruncatedAt Write.Timestamp Event.At proposal.at Origin.At
 		Outage.Since Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at

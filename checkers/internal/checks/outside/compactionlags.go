@@ -3,6 +3,7 @@ package outside
 import (
 	"slices"
 
+	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -42,6 +43,24 @@ func (h *history) mayHaveHad(a answer, accept func(int64) bool) bool {
 		}
 	}
 	return h.may(a.key, a.from, a.at, accept)
+}
+
+// blocked reports whether the source's answer is a compaction lag that conflicts with the destination's other one, which m excludes.
+// Kafka refuses that pair.
+func (h *history) blocked(m *Mirror, original answer) bool {
+	lag := record.ConfigKey(original.key.name)
+	if original.key.kind != event.ConfigValue || !lag.IsCompactionLag() {
+		return false
+	}
+	for other := range record.ConfigKey(record.ConfigKeys) {
+		if other != lag && other.IsCompactionLag() && m.ExcludedConfigs[other] {
+			here := original.key.on(m.Cluster)
+			here.name = uint64(other)
+			local, answered := h.final[here]
+			return answered && lagsConflict(lag, original.value, local.value)
+		}
+	}
+	return false
 }
 
 // lagsConflict reports whether a value of one compaction lag conflicts with a value of the other.

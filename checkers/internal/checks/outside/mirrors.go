@@ -74,7 +74,7 @@ func (h *history) mustSync(m *Mirror, copied, original answer) bool {
 	case event.TopicValue:
 		return copied.value <= original.value && original.value != unset && (h.wants(m, t, record.WantMirroring) || h.mustDiscover(m, copied))
 	}
-	return original.value != unset && h.wants(m, t, record.WantMirroring)
+	return original.value != unset && h.wants(m, t, record.WantMirroring) && !h.blocked(m, original)
 }
 
 // syncLimit returns the highest group offset that a sync must copy unchanged to the log of a whole read.

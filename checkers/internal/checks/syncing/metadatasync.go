@@ -18,7 +18,8 @@ import (
 // metadataSync: every dynamic config that is set at the source and not excluded gets the same value at the destination, the
 // destination gets the source's partitions, and the ACLs that the mirror's list includes are equal, within a bounded time; what
 // mirror-wide work writes changes something, and is what the source has; and it writes nothing of a topic that is paused or
-// stopped, nor starts one. Keys that are deleted at the source stay, unless they conflict with a copied one (displacesLag).
+// stopped, nor starts one. Keys that are deleted at the source stay, unless they conflict with a copied one (displacesLag). A value
+// that Kafka must refuse is not due (ledger.SyncLists.Blocked).
 //
 // The time for it is two intervals. A message that is lost costs one more, and no event says so: judged is what is different
 // after syncPasses passes have begun and ended, or after syncIntervals intervals and syncSettles where they do not end. No time
@@ -159,9 +160,13 @@ func overdue(r *checks.Reporter, l *ledger.Ledger, lists *ledger.SyncLists, sinc
 func (c *metadataSync) dueConfig(
 	l *ledger.Ledger, lists *ledger.SyncLists, src id.Cluster, t *ledger.Topic, k record.ConfigKey, r *checks.Reporter,
 ) {
+	blocked, blockedUntil := lists.Blocked(t, src, k)
+	if blocked {
+		return
+	}
 	x, y := t.Config(src, k), t.Config(lists.Cluster, k)
 	staleAt := c.stale.last(lists.Cluster, metadataKey{t.ID, uint64(k)})
-	class, due := overdue(r, l, lists, x.Since, y.Asked, staleAt, t.DesiredAt[lists.Cluster])
+	class, due := overdue(r, l, lists, x.Since, y.Asked, staleAt, blockedUntil, t.DesiredAt[lists.Cluster])
 	if !due {
 		return
 	}

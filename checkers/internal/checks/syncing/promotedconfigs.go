@@ -165,6 +165,9 @@ func (run *mirrorRun) require(c configCheck, s symptom.Symptom, did string, harm
 	if !want.Set || lists == nil || lists.Excluded[c.key] || want.Index > run.index || overridden {
 		return
 	}
+	if blocked, until := lists.Blocked(t, c.src, c.key); blocked || until > run.at {
+		return
+	}
 	r.Exercised(property.PromotedConfigs)
 	if got.Set && got.Number == want.Number {
 		return
