@@ -155,8 +155,12 @@ func (gs *Groups) foldGroupStored(c id.Cluster, group id.Node) {
 	}
 }
 
+func (gs *Groups) foldOffsetFetchHeld(c id.Cluster, held typed.OffsetFetchHeld) {
+	gs.addGroup(held.Group, gs.ledger.addPart(held.Partition).Slot).delivery.FetchHeld(c)
+}
+
 func (gs *Groups) foldOffsetFetched(member id.Node, fetched typed.OffsetFetched) {
-	gs.addGroup(member, gs.ledger.addPart(fetched.Partition).Slot).delivery.OffsetFetched(fetched.Cluster, fetched.Offset)
+	gs.addGroup(member, gs.ledger.addPart(fetched.Partition).Slot).delivery.OffsetFetched(fetched.Cluster, fetched.Offset, fetched.Epoch)
 }
 
 // foldReaderMoved applies a position that is not where the consumer's last read ended.

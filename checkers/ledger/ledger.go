@@ -211,6 +211,8 @@ func (l *Ledger) foldCoordinator(e *event.Event) {
 		l.Records.foldTransactionStored(c, typed.AsTransactionStored(e))
 	case event.GroupStored:
 		l.Groups.foldGroupStored(c, typed.AsGroupStored(e).Group)
+	case event.OffsetFetchHeld:
+		l.Groups.foldOffsetFetchHeld(c, typed.AsOffsetFetchHeld(e))
 	case event.OffsetStored:
 		l.Groups.foldOffsetStored(c, typed.AsOffsetStored(e))
 	case event.OffsetCommitted:

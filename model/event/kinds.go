@@ -220,9 +220,11 @@ const (
 	TransactionForgotten Kind = 103
 	// OffsetSyncBlocked says that an offset sync commits no group's offsets until the leader of one copy answers a lookup.
 	OffsetSyncBlocked Kind = 104
+	// OffsetFetchHeld says that the group coordinator has appended a barrier, and answers a member's offset fetch once that is committed.
+	OffsetFetchHeld Kind = 105
 
 	// Kinds is one more than the highest kind.
-	Kinds int = 104 + 1
+	Kinds int = 105 + 1
 )
 
 var groups = [Kinds]Group{
@@ -330,6 +332,7 @@ var groups = [Kinds]Group{
 	StopBlocked:           MirrorEvents,
 	TransactionForgotten:  ReplicaEvents,
 	OffsetSyncBlocked:     MirrorEvents,
+	OffsetFetchHeld:       CoordinatorEvents,
 }
 
 var schemas = [Kinds]Schema{
@@ -437,6 +440,7 @@ var schemas = [Kinds]Schema{
 	StopBlocked:           {"stop-blocked", []string{"Partition", "Mirror", "ProducerID", "Offset:first offset"}},
 	TransactionForgotten:  {"transaction-forgotten", []string{"Partition", "ProducerID", "Offset:first offset"}},
 	OffsetSyncBlocked:     {"offset-sync-blocked", []string{"Partition", "Mirror"}},
+	OffsetFetchHeld:       {"offset-fetch-held", []string{"Partition", "Peer:group"}},
 }
 
 // values returns the fields of e with the types that package typed gives them.
@@ -1239,6 +1243,11 @@ func (e *Event) values() []value {
 		return []value{
 			{"partition", e.Partition},
 			{"mirror", e.Mirror},
+		}
+	case OffsetFetchHeld:
+		return []value{
+			{"partition", e.Partition},
+			{"group", e.Peer},
 		}
 	}
 	return nil

@@ -2,6 +2,7 @@ package group
 
 import (
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
@@ -28,5 +29,6 @@ func (c *Coordinator) HoldFetch(from id.Node, req *wire.OffsetFetchRequest, r *r
 	}
 	barrier := record.NewGroups(make([]record.GroupRecord, 1)).Compact(func(int) bool { return false })
 	s.pending = append(s.pending, write{end: r.AppendOwn(barrier, event.FromInternal, env).Last + 1, reply: to})
+	env.Out.Report(typed.OffsetFetchHeld{Partition: req.Partition, Group: req.Group.Client}.Pack())
 	return true
 }

@@ -1111,4 +1111,12 @@ var rows = [event.Kinds]row{
 			{name: "mirror", slot: slotMirror, form: mirror},
 		},
 	},
+	event.OffsetFetchHeld: {
+		doc:  "OffsetFetchHeld says that the group coordinator has appended a barrier, and answers a member's offset fetch once that is committed.",
+		from: []Role{Broker},
+		fields: []field{
+			{name: "partition", slot: slotPartition, form: partition},
+			{name: "group", slot: slotPeer, form: client, means: "the group, named by its client"},
+		},
+	},
 }

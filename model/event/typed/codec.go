@@ -222,6 +222,8 @@ func Unpack(e *event.Event) Event {
 		return AsTransactionForgotten(e)
 	case event.OffsetSyncBlocked:
 		return AsOffsetSyncBlocked(e)
+	case event.OffsetFetchHeld:
+		return AsOffsetFetchHeld(e)
 	}
 	return nil
 }
@@ -3457,3 +3459,26 @@ func (x OffsetSyncBlocked) Pack() event.Event {
 
 // String describes x on one line.
 func (x OffsetSyncBlocked) String() string { return x.Pack().Description() }
+
+// AsOffsetFetchHeld unpacks e. It panics if e is of another kind.
+func AsOffsetFetchHeld(e *event.Event) OffsetFetchHeld {
+	if e.Kind != event.OffsetFetchHeld {
+		panic(wrongKind{e.Kind, event.OffsetFetchHeld})
+	}
+	return OffsetFetchHeld{
+		Partition: e.Partition,
+		Group:     e.Peer,
+	}
+}
+
+// Pack returns the packed form of x.
+func (x OffsetFetchHeld) Pack() event.Event {
+	return event.Event{
+		Kind:      event.OffsetFetchHeld,
+		Partition: x.Partition,
+		Peer:      x.Group,
+	}
+}
+
+// String describes x on one line.
+func (x OffsetFetchHeld) String() string { return x.Pack().Description() }

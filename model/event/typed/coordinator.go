@@ -176,6 +176,14 @@ type GroupStored struct {
 	CoordinatorEpoch int32   `slot:"LeaderEpoch" range:"-1.."` // the leader epoch of the coordinator's partition
 }
 
+// OffsetFetchHeld says that the group coordinator has appended a barrier, and answers a member's offset fetch once that is committed.
+//
+//event:kind number=105 group=Coordinator from=broker
+type OffsetFetchHeld struct {
+	Partition id.Partition
+	Group     id.Node `slot:"Peer" role:"client"` // the group, named by its client
+}
+
 // OffsetStored says that the group coordinator has appended a committed offset to __consumer_offsets.
 //
 //event:kind number=61 group=Coordinator from=broker

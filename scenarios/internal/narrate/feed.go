@@ -149,7 +149,7 @@ func (f *Feed) Flush() {
 func role(l *checkers.Ledger, e *event.Event) string {
 	switch e.Kind {
 	case event.StateStored, event.PositionStored, event.EntryRemoved, event.MirrorSynced, event.TransactionStored, event.GroupStored,
-		event.OffsetStored, event.OffsetSyncBlocked:
+		event.OffsetStored, event.OffsetFetchHeld, event.OffsetSyncBlocked:
 		return "coordinator"
 	}
 	if l == nil || e.Partition.Topic == 0 || e.Kind == event.NodeSet {

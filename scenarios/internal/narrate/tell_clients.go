@@ -20,6 +20,8 @@ func (t *Teller) coordinator(e *event.Event) Clause {
 			return plainf("group %s is active in generation %d", t.Names.Node(x.Group), x.Generation)
 		}
 		return plainf("group %s is empty", t.Names.Node(x.Group))
+	case typed.OffsetFetchHeld:
+		return aboutf(t.Names.Partition(x.Partition), "offset fetch of group %s waits for a barrier", t.Names.Node(x.Group))
 	case typed.OffsetStored:
 		p, group := t.Names.Partition(x.Partition), t.Names.Node(x.Group)
 		if x.Tombstone && x.Origin == record.CommitAdmin {

@@ -203,7 +203,7 @@ func (g *Group) AppendState(dst []byte) []byte {
 		add(int64(s.Cluster), int64(s.At), int64(s.Cause), int64(s.Standing), int64(s.Deletions), int64(id.Bit(s.Received)))
 	}
 	for _, m := range g.members {
-		add(int64(m.cluster), int64(m.phase), int64(id.Bit(m.resumed)), m.unread, m.deleting)
+		add(int64(m.cluster), int64(m.phase), int64(m.fetch), int64(id.Bit(m.resumed)), m.unread, m.deleting)
 	}
 	return dst
 }

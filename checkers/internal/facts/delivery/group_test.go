@@ -71,13 +71,13 @@ type consumer struct {
 }
 
 func (c *consumer) resume(log textLog, offset int64) {
-	c.OffsetFetched(log.cluster, offset)
+	c.OffsetFetched(log.cluster, offset, -1)
 	c.Moved(log, offset)
 	c.poll(log, offset)
 }
 
 func (c *consumer) resetTo(log textLog, position int64) {
-	c.OffsetFetched(log.cluster, -1)
+	c.OffsetFetched(log.cluster, -1, -1)
 	c.Moved(log, position)
 	c.poll(log, position)
 }
@@ -156,6 +156,29 @@ var skipCases = []struct {
 		c.last = c.Accepted(onA("xy"), 2)
 		c.resume(onA("xy"), 1)
 	}, ""},
+	{"is fenced while its confirmed offset is in flight", func(c *consumer) {
+		c.FetchHeld(clusterA)
+		c.GenerationChanged(clusterA)
+		c.resume(onA("xy"), 2)
+	}, ""},
+	{"gets that offset again after it has rejoined", func(c *consumer) {
+		c.FetchHeld(clusterA)
+		c.GenerationChanged(clusterA)
+		c.resume(onA("xy"), 2)
+		c.resume(onA("xy"), 2)
+	}, "1y"},
+	{"asks for its offset after the generation has changed", func(c *consumer) {
+		c.GenerationChanged(clusterA)
+		c.FetchHeld(clusterA)
+		c.resume(onA("xy"), 2)
+	}, "1y"},
+	{"gets an offset with an epoch after a fetch that was overtaken", func(c *consumer) {
+		c.FetchHeld(clusterA)
+		c.GenerationChanged(clusterA)
+		c.OffsetFetched(clusterA, 2, 0)
+		c.Moved(onA("xy"), 2)
+		c.Accepted(onA("xy"), 2)
+	}, "1y"},
 	{"commits although it seemed fenced", func(c *consumer) {
 		c.GenerationChanged(clusterA)
 		c.OffsetStored(onA("xy"), 2, 0, record.CommitMember)

@@ -12,6 +12,7 @@ import (
 type member struct {
 	cluster id.Cluster
 	phase   phase
+	fetch   heldFetch
 	resumed bool  // a leader has accepted a position that came from a committed offset
 	unread  int64 // see Group.UnreadAtReset
 	// deleting is the version of a tombstone for the group's offset that is stored and not yet committed, or 0.
@@ -32,6 +33,16 @@ const (
 	resuming        // its position is a committed offset that no leader has accepted yet
 	fenced          // its generation is over, as after a truncation, so it has to rejoin and fetch its committed offset
 	topicGone       // its position belongs to a topic that has been deleted
+)
+
+// heldFetch is the state of an offset fetch that a coordinator confirms with a barrier, because the offset has no leader epoch.
+// The fetch takes effect at the barrier. A later generation fences the member, whether it begins before or after the response arrives.
+type heldFetch uint8
+
+const (
+	notHeld   heldFetch = iota
+	held                // no generation has begun since the barrier
+	overtaken           // one has
 )
 
 // Finding is the result of judging a position.
@@ -87,9 +98,15 @@ func (g *Group) UnreadAtReset(c id.Cluster) int64 {
 	return 0
 }
 
+// FetchHeld records that a coordinator on cluster c has appended a barrier for the member's offset fetch.
+func (g *Group) FetchHeld(c id.Cluster) { g.member(c).fetch = held }
+
 // OffsetFetched records that the member on cluster c has fetched its committed offset, which is negative if there is none.
-func (g *Group) OffsetFetched(c id.Cluster, offset int64) {
+func (g *Group) OffsetFetched(c id.Cluster, offset int64, epoch int32) {
 	m := g.member(c)
+	if offset <= 0 || epoch >= 0 { // no barrier precedes such a response, so it answers another fetch
+		m.fetch = notHeld
+	}
 	m.phase = fetched
 	if offset < 0 {
 		m.phase = resetting
@@ -105,8 +122,12 @@ func (g *Group) OutOfRange(c id.Cluster) {
 
 // GenerationChanged records that the coordinator on cluster c has begun a new generation of the group.
 func (g *Group) GenerationChanged(c id.Cluster) {
-	if m := g.member(c); m.phase == reading || m.phase == resuming {
+	m := g.member(c)
+	if m.phase == reading || m.phase == resuming {
 		m.phase = fenced
+	}
+	if m.fetch == held {
+		m.fetch = overtaken
 	}
 }
 
@@ -160,6 +181,10 @@ func (g *Group) Moved(log Log, position int64) {
 	switch m.phase {
 	case fetched:
 		m.phase = resuming
+		if m.fetch == overtaken {
+			m.phase = fenced
+		}
+		m.fetch = notHeld
 	case resetting:
 		m.phase = reading
 		if g.began {
