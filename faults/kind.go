@@ -115,7 +115,7 @@ var kindRows = [kinds]kindRow{
 	EmptyDisk: {name: "empty-disk", doc: "kills a broker, if it is running, and gives it a new, empty disk"},
 }
 
-// Doc says what happens, for "mirrorsim help language".
+// Doc says what happens, for the list of faults in docs/runbook-reference.md.
 func (k Kind) Doc() string {
 	if k < kinds {
 		return k.row().doc

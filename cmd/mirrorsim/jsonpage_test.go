@@ -69,16 +69,22 @@ func TestReleasedJSONKeysExist(t *testing.T) {
 }
 
 func TestPagesJSON(t *testing.T) {
-	const path = "../../docs/file-formats.md"
-	const begin, end = "<!-- generated: go test ./cmd/mirrorsim -run Pages -update -->\n", "\n<!-- end of generated -->"
 	want := "\n| Name | Go type |\n|---|---|\n"
 	for _, name := range slices.Sorted(maps.Keys(schemas)) {
 		want += fmt.Sprintf("| %s | `%T` |\n", name, schemas[name])
 	}
-	head, rest, _ := strings.Cut(contentOf(t, path), begin)
+	wantGenerated(t, "../../docs/file-formats.md", "", want)
+}
+
+// wantGenerated checks the first generated block after a heading of a page, or rewrites it under -update.
+func wantGenerated(t *testing.T, path, heading, want string) {
+	t.Helper()
+	const begin, end = "<!-- generated: go test ./cmd/mirrorsim -run Pages -update -->\n", "\n<!-- end of generated -->"
+	above, section, _ := strings.Cut(contentOf(t, path), heading)
+	head, rest, _ := strings.Cut(section, begin)
 	got, tail, ok := strings.Cut(rest, end)
 	if *update && ok {
-		saveAs(t, path, head+begin+want+end+tail)
+		saveAs(t, path, above+heading+head+begin+want+end+tail)
 	} else if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("%s is out of date; run this test with -update:\n%s", path, d)
 	}

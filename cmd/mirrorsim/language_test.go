@@ -58,7 +58,3 @@ func TestEpochCacheExpectation(t *testing.T) {
 		wantExit(t, 2, "run x.scn", "x.scn:23: ")
 	}
 }
-
-func TestTheLanguageHelpListsTheCategoriesOfLoss(t *testing.T) {
-	wantText(t, "help language", 0, "", " overtaken removed by retention", " topic-deleted acknowledged", " passed-over skipped")
-}

@@ -1,7 +1,6 @@
 package main
 
 import (
-	_ "embed"
 	"fmt"
 	"strings"
 
@@ -9,11 +8,6 @@ import (
 
 	"mirrorsim/scenarios/history"
 )
-
-// languageRules has the exact rules of the statements that docs/runbook-reference.md only introduces.
-//
-//go:embed language.txt
-var languageRules string
 
 // helpTopics returns the reference tables that "mirrorsim help TOPIC" prints.
 func helpTopics() []*cobra.Command {
@@ -24,9 +18,8 @@ func helpTopics() []*cobra.Command {
 			"In Go, each kind is a struct of mirrorsim/model/event/typed.\n\n" + plainTables(history.Tables()),
 	}, {
 		Use:   "language",
-		Short: "Fault kinds, failpoints, loss categories, warnings and the exact rules of scenario statements",
-		Long: "Names and rules for scenario files. Start with docs/runbook-reference.md.\n\n" +
-			plainTables(languageTables()) + "\n" + languageRules,
+		Short: "An index of the keywords of scenario files",
+		Long:  languageIndex(),
 	}}
 }
 

@@ -1,5 +1,5 @@
 // Package format parses, builds and prints scenarios. It does not run them; packages runner and mirrortest do.
-// docs/runbook-reference.md describes the text form, the .scn file.
+// docs/runbook-reference.md and docs/protocol-testing.md describe the text form, the .scn file.
 //
 // [Parse] reads a file into a [Scenario], and reports a mistake as a [SyntaxError] with its line. [Build] applies the same checks and
 // defaults to a Scenario made of Go values. [Scenario.String] prints text that parses to the same scenario.

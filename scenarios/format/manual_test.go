@@ -8,15 +8,26 @@ import (
 	"mirrorsim/faults"
 )
 
-// blocks are the fenced blocks of docs/runbook-reference.md that are marked so.
+// manual returns the two pages that define the language, with the declarations of both above the steps of both.
+func manual(t *testing.T) string {
+	t.Helper()
+	var declarations, steps string
+	for _, name := range []string{"runbook-reference.md", "protocol-testing.md"} {
+		page, err := os.ReadFile("../../docs/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		above, below, _ := strings.Cut(string(page), "\n## Steps\n")
+		declarations, steps = declarations+above, steps+below
+	}
+	return declarations + steps
+}
+
+// blocks are the fenced blocks of the manual that are marked so.
 func blocks(t *testing.T, mark string) []string {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/runbook-reference.md")
-	if err != nil {
-		t.Fatal(err)
-	}
 	var list []string
-	for _, part := range strings.Split(string(page), "```"+mark+"\n")[1:] {
+	for _, part := range strings.Split(manual(t), "```"+mark+"\n")[1:] {
 		text, _, _ := strings.Cut(part, "```")
 		list = append(list, text)
 	}

@@ -80,16 +80,21 @@ func (f features) addFields(path string, v reflect.Value) {
 // manualExamples returns the examples of the language's manual, which have every statement and form one scenario.
 func manualExamples(t *testing.T) *format.Scenario {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/runbook-reference.md")
-	if err != nil {
-		t.Fatal(err)
+	var declarations, steps string
+	for _, name := range []string{"runbook-reference.md", "protocol-testing.md"} {
+		page, err := os.ReadFile("../../docs/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		above, below, _ := strings.Cut(string(page), "\n## Steps\n")
+		declarations, steps = declarations+above, steps+below
 	}
 	var text []byte
-	for _, block := range strings.Split(string(page), "```scn\n")[1:] {
+	for _, block := range strings.Split(declarations+steps, "```scn\n")[1:] {
 		lines, _, _ := strings.Cut(block, "```")
 		text = append(text, lines...)
 	}
-	s, err := format.Parse("runbook-reference.md", text)
+	s, err := format.Parse("manual", text)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -351,7 +351,7 @@ func TestKeepFaultsWarnsIfItTestsLessThanItSays(t *testing.T) {
 }
 
 func TestTheManualsExampleOfALastingFaultPasses(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/runbook-reference.md")
+	page, err := os.ReadFile("../../../docs/protocol-testing.md")
 	if err != nil {
 		t.Fatal(err)
 	}
