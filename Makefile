@@ -3,6 +3,8 @@
 BENCH     ?= ./sim/... ./model/... ./checkers/... ./scenarios/...
 BENCHTIME ?= 200ms
 FUZZTIME  ?= 10s
+# make sweep takes fewer seeds by default, because --allow-known repeats each failed run with several fixes.
+SWEEP_COUNT := $(or $(COUNT),200)
 COUNT     ?= 2000
 SEED      ?= 0
 FAULTS    ?= light
@@ -52,9 +54,9 @@ run: ## check a runbook with a mistake and without it, and run a failback and ra
 		--set alignment-truncation=lme --set marker=epoch --set producer-ids=keep-and-reset --set absent-replica=fetch-only
 	@echo "=== All 4 parts went as expected. Everything was simulated; no Kafka broker ran."
 
-sweep: ## run random scenarios under first, or another revision: COUNT=2000 SEED=0 FAULTS=light ARGS=--protocol=aligned
-	go run ./cmd/mirrorsim sweep --count $(COUNT) --seed-start $(SEED) --faults $(FAULTS) \
-		$(if $(findstring --protocol,$(ARGS)),,--protocol first) $(ARGS)
+sweep: ## run COUNT=200 random scenarios under aligned, and accept its known flaws: SEED=0 FAULTS=light ARGS=--protocol=hardened
+	go run ./cmd/mirrorsim sweep --count $(SWEEP_COUNT) --seed-start $(SEED) --faults $(FAULTS) \
+		$(if $(findstring --protocol,$(ARGS)),,--protocol aligned --allow-known) $(ARGS)
 
 compare: ## tabulate the violations of each revision on the same seeds (fails: the published ones have flaws)
 	go run ./cmd/mirrorsim compare --count $(COUNT) --seed-start $(SEED) --faults $(FAULTS) $(ARGS)

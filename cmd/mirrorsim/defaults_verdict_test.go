@@ -156,9 +156,23 @@ func TestAnExemptFileSaysSo(t *testing.T) {
 	wantText(t, "run F1", 0, "exempt")
 }
 
+func TestRunWithoutAScenarioUsesTheDefaultRevision(t *testing.T) {
+	for args, revision := range map[string]string{
+		"":                      "aligned",
+		"--seed 7":              "aligned",
+		"--protocol start-stop": "start-stop",
+		"--leader kip":          "start-stop",
+		"--leader reference":    "hardened",
+	} {
+		wantExit(t, 0, "run "+args, "F1: --protocol "+revision)
+	}
+	wantExit(t, 0, "run --json", "mirrorsim run F1 --protocol aligned")
+}
+
 func TestPrintHasTheRevision(t *testing.T) {
 	for args, revision := range map[string]string{
 		defaultInputs + "no-protocol-line.scn": "aligned",
+		"":                                     "aligned",
 		"F1":                                   "first",
 		"--seed 1 --faults light":              "aligned",
 		"F1 --seed 1 --protocol hardened":      "hardened",

@@ -32,7 +32,7 @@ type runFlags struct {
 
 const runHelp = `Run scenarios and give a verdict, which is the last line of the output.
 
-SCENARIO is a file or a name from "mirrorsim scenarios list". The default is F1, a failover and failback.
+SCENARIO is a file or a name from "mirrorsim scenarios list". The default is F1, a failover and failback, under aligned.
 
 A file without an "origin" line is a runbook. It passes only if its steps ran as written, with no harm that it does not accept.
 It runs on the default schedule, in which messages arrive in order and on time, in a slow run, in which mirrors and consumers lag
@@ -78,7 +78,8 @@ func runCommand(asJSON *bool) *cobra.Command {
 				f.what.name = args[0]
 			}
 			f.what.generated = len(args) == 0 && c.Flags().Changed("faults")
-			f.seedOnly = len(args) == 0 && !f.what.generated && f.what.seed != ""
+			f.what.example = len(args) == 0 && !f.what.generated
+			f.seedOnly = f.what.example && f.what.seed != ""
 			switch err := f.fit(c, args); {
 			case err != nil:
 				return err

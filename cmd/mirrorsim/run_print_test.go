@@ -35,21 +35,23 @@ func writeScenario(t *testing.T, file, steps string) {
 func TestFirstRun(t *testing.T) {
 	_, out, _ := command("run")
 	wantInOrder(t, out,
+		"F1: --protocol aligned",
 		"fail over",
-		"(LME): epoch 0",
-		"reset marker 3@1",
+		"reset marker 3@10",
+		"(LME): epoch 0 offset 3",
 		"A/t-0 a0,a1  0-4@0 ",
 		"truncates from offset 5 to 3",
-		"A/t-0 a0,a1  0-2@0 3:reset@1 4@1",
+		"A/t-0 a0,a1  0-2@0 3:reset@10 4@10",
 		"\nTopic  Production  Lost",
 		"Discarded at failback: 2 records of A/t, missing from B\n  Caused by line ",
-		"our fixes",
 		"--report",
 		"\nholds: ",
 	)
 	if n := strings.Count(out, "\n"); n > 38 {
 		t.Errorf("%d lines:\n%s", n, out)
 	}
+	wantText(t, "run", 0, "our fixes")
+	wantExit(t, 0, "run F1", "No broker runs first: this pass may rely on our fixes")
 }
 
 func TestDetailFlags(t *testing.T) {

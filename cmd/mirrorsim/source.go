@@ -23,6 +23,7 @@ type runSource struct {
 	design    designFlags
 	name      string // of a scenario or a file
 	generated bool   // the generated scenario of the seed instead
+	example   bool   // the command line names no scenario, so the scenario's own revision gives way to the default one
 	seed      string // empty: the calm schedule
 	level     string
 	inject    string // the level of the faults to add to the scenario; empty: none
@@ -116,7 +117,11 @@ func (f *runSource) load() (*source, error) {
 			x.name = x.written.Name // as the catalogue writes it
 		}
 	}
-	if x.design, err = f.design.choose(f.design.asSuiteCase(x.name, x.written)); err != nil {
+	design := f.design
+	if f.example && design.revision == "" && design.leader == nil {
+		design.revision = runner.DefaultRevision
+	}
+	if x.design, err = design.choose(design.asSuiteCase(x.name, x.written)); err != nil {
 		return nil, err
 	}
 	if err := runner.Runnable(x.written, x.design.Config); err != nil {
