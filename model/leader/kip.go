@@ -6,7 +6,8 @@ import (
 	"mirrorsim/model/kip1279"
 )
 
-// This leader does what the text of KIP-1279 says, in that order. It has no safeguards, so it has the text's flaws.
+// This leader takes the steps of KIP-1279 in the text's order. It has no safeguards, so it has the text's flaws. In Stop 5.2 it
+// follows the prototype: the text stores "the current leader epoch", and this leader stores the latest entry of the leader epoch cache.
 // Its rules can add fixes to the text. Those are all in kip_fixes.go, and this file reaches them only through the methods named fix...,
 // which do nothing under the text's own rules.
 //
@@ -216,6 +217,7 @@ func (m *kip) startStep(step kip1279.Step) {
 	case kip1279.RemoveFetchers: // Remove 4.1, Stop 5.1
 		m.removeFetcher()
 	case kip1279.RecordLME: // Remove 4.4, Stop 5.2: persist the LME in __mirror_state, for a later failback
+		// Under start-stop the epoch comes from the leader epoch cache. The option epoch-source=leader is the text as written.
 		if lme, exists := m.rules.Stop.LME(stop); exists && !m.fixWithholdsLME() {
 			r := m.record
 			r.LeaderEpoch = view.LeaderEpoch

@@ -105,7 +105,7 @@ func (p Preset) config() Config {
 	return c
 }
 
-// first is the revision that a run takes when none is named.
+// first is the revision for which the built-in test cases are written, and the base of hardened.
 func first() Preset {
 	return Preset{
 		Name: "first",
