@@ -98,10 +98,10 @@
 //	go test ./scenarios/audit -short=false -run '^$' -bench Audit -benchtime 2x
 //
 // The benchmark audits two logs of 1 GiB, and divides its CPU time by that of reading the same files from the page cache through
-// CRC-32C. It was measured on two busy AMD EPYC cores, where the ratios vary by about a quarter between runs. docs/performance.md has
-// the result for equal logs in batches of 16 KB. The other results are:
+// CRC-32C. These results are from builds before release ee55c652, on two busy AMD EPYC cores, where the ratios vary by about a
+// quarter between runs:
 //
-//   - Equal logs: 1.6 with batches of 1 KB, and 2.5 with batches of 300 bytes.
+//   - Equal logs: 1.1 with batches of 16 KB, 1.6 with batches of 1 KB, and 2.5 with batches of 300 bytes.
 //   - Logs that diverge halfway, with a failback prediction: 1.2 with batches of 16 KB.
 //   - One million distinct keys compacted away on one side: 11 with batches of 16 KB. Explaining a gap takes further passes that decode
 //     records and look up keys.

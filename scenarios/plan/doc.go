@@ -103,8 +103,8 @@
 //	go test ./scenarios/plan -run '^$' -bench LargePlan
 //
 // The benchmark evaluates a plan for a failover and failback, with random offsets and 300 brokers per cluster. With -save-plan FILE it
-// writes the selected plan instead. The figures in docs/performance.md are for "mirrorsim plan FILE --jobs 1" on a busy machine, for a
-// plan with epoch histories, 85 classes and 200 schedules with faults.
+// writes the selected plan instead. In release ee55c652, "mirrorsim plan FILE --jobs 1" took 110 CPU-seconds and 401 MB on a busy
+// machine, for 10,000 partitions and 5,000 groups with epoch histories, 85 classes and 200 schedules with faults.
 //
 // The time grows with the number of classes, until the work budget is reached and fewer schedules run. Memory is about 3 KB per
 // committed offset, mostly for parsing.

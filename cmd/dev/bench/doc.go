@@ -6,13 +6,12 @@
 //	dev/bench scale [-only REGEXP] MIRRORSIM
 //
 // search plants each protocol option that a scenario file shows to be harmful, and prints the swarm runs and CPU time to
-// the first violation. speed compares the swarm runs per CPU-second and the peak memory of two mirrorsim binaries. The speed
-// is recorded in docs/performance.md. proposal rewrites the seed figures of docs/proposal.md; a test with -update rewrites
-// its lists of findings.
+// the first violation. speed compares the swarm runs per CPU-second and the peak memory of two mirrorsim binaries.
+// proposal rewrites the seed figures of docs/proposal.md; a test with -update rewrites its lists of findings.
 //
-// scale times the commands of a mirrorsim binary on small inputs and on large ones, and prints the table of docs/performance.md, which
-// has the method. Start it in the repository's root. Its rows are in scalerows.go. To time mirrortest.RunFile, it starts itself as
-// "dev/bench runfile FILE", so those rows measure the source tree and not the binary.
+// scale times the commands of a mirrorsim binary on small inputs and on large ones, and prints a table. docs/performance.md has the
+// method and a few of the rows. Start it in the repository's root. Its rows are in scalerows.go. To time mirrortest.RunFile, it starts
+// itself as "dev/bench runfile FILE", so those rows measure the source tree and not the binary.
 //
 // An option is harmful if a scenario file that names it violates a property with it, but not with hardened's choice. search
 // plants it in hardened. If other safeguards mask it in that scenario, they are switched off and listed. A violation counts

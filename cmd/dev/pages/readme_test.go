@@ -21,14 +21,11 @@ type figure struct{ readme, file, source string }
 
 var figures = []figure{
 	{`You need Go ([\d.]+) `, "go.mod", ` go (\d+\.\d+)`},
-	{`Over (\S+) random operations`, "docs/fidelity.md", `sequences \((\S+) operations\)`},
-	{`agrees with Kafka (\S+) `, "docs/fidelity.md", `checked against Apache Kafka (\S+)\. `},
-	{`apart from (\w+) deliberate differences`, "docs/fidelity.md", `differs deliberately in (\w+) ways`},
 	{`in (\d+) of \d+ random failover scenarios`, "docs/fidelity.md", `(\d+) runs agree throughout`},
 	{`in (\d+) more with options`, "docs/fidelity.md", `and (\d+) more with the July`},
 	{`in \d+ of (\d+) random failover scenarios`, "docs/fidelity.md", `brokers --seeds (\d+)`},
 	{`detected (\d+) of (\d+) planted bugs`, "docs/performance.md", `detected (\d+) of (\d+) bugs`},
-	{`fails (\S+) of (\S+) random scenarios`, "docs/properties.md", `(\S+) of (\S+) fresh swarm seeds`},
+	{`Commit (\w+) detected`, "docs/performance.md", `Commit (\w+) detected`},
 	{`a (\w+ \d+) build of the KIP-1279 prototype`, "docs/fidelity.md", `an older version from (\w+ \d+)`},
 	{`On the (\w+ \d+) build, a faulty broker`, "docs/fidelity.md", `an older version from (\w+ \d+)`},
 }
