@@ -106,7 +106,7 @@ func (d *declarations) inputKeys(kind constant) (keys []string) {
 
 func (d *declarations) kindTables() string {
 	inputs := "\n## Inputs that are not replies\n\n" + header("Kind", "Fields", "Meaning")
-	requests := "\n## Requests\n\n" + header("Kind", "Fields", "Fields of the reply", "Meaning")
+	requests := "\n## Requests\n\n" + header("Kind", "Fields", "Meaning")
 	others := "\n## Commands without a reply\n\n" + header("Kind", "Fields", "Meaning")
 	for _, c := range d.constantsOf(kindType) {
 		keys, isCommand := fieldsOf[leader.Kind(c.value)]
@@ -115,7 +115,7 @@ func (d *declarations) kindTables() string {
 		meaning := d.prose(c.name, c.comment)
 		switch {
 		case slices.Contains(requestKinds[:], leader.Kind(c.value)):
-			requests += row(code(c.value), commandFields, inputFields, meaning)
+			requests += row(code(c.value), commandFields, meaning)
 		case isCommand:
 			others += row(code(c.value), commandFields, meaning)
 		default:
