@@ -35,7 +35,7 @@ func TestOnlyBuiltInCasesHavePins(t *testing.T) {
 	}
 	saveAs(t, "F7", string(f.Source))
 	saveAs(t, "F7.scn", string(f.Source))
-	const verify, refused = "scenarios verify --protocol start-stop ", "this run passes only with a fix"
+	const verify, refused = "scenarios verify --protocol start-stop ", "this run passes with a fix"
 	wantOutput(t, verify+"--allow-known f7", 0, "KNOWN started-both-ways", "1 with only known findings")
 	wantOutput(t, verify+"F7", 1, refused)
 	wantOutput(t, verify+"--allow-known ./F7", 1, refused)

@@ -20,7 +20,7 @@ const languageIntroduction = `An index of the keywords of scenario files. These 
 
 // languageIndex returns the text of "mirrorsim help language". Syntax errors refer to it for the lists that are too long to print.
 func languageIndex() string {
-	statements, conditions, expectations := format.Keywords()
+	statements, conditions, expectations, errorCodes := format.Keywords()
 	retried, notRetried := failureReasons()
 	var b strings.Builder
 	b.WriteString(languageIntroduction)
@@ -32,6 +32,7 @@ func languageIndex() string {
 		{"After until", conditions},
 		{"After expect", expectations},
 		{"After expect no-loss except", keywordsOf(allowances())},
+		{"Codes of expect error", errorCodes},
 		{"After fault", faults.Kinds()},
 		{"After at-point", keywordsOf(failpoints())},
 		{"Failure reasons that are retried", retried},

@@ -29,7 +29,8 @@ const (
 
 const exitStatusHelp = "Exit status: 0 passed, 1 failed, 2 bad input, 3 internal error, 4 inconclusive or interrupted."
 
-const protocolHelp = `The default --protocol is aligned, which is the closest to real brokers. hardened has all our fixes.`
+const protocolHelp = `The default --protocol is aligned, which is the closest to real brokers. hardened has all our fixes, and is the
+default of "plan".`
 
 const outputHelp = `An output replaces only an empty file, or an unedited one of its own kind, which has a valid checksum. If the file
 changes during the command, the output is saved beside it, as in small.new.scn, and the exit status is 2.`

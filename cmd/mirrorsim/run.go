@@ -39,6 +39,7 @@ It runs on the default schedule, in which messages arrive in order and on time, 
 before a planned stop, and under 20 seeds, which are random but repeatable schedules. The report and the output files
 describe the first run with the worst result. Of a runbook that passes, that is the run which loses the most records.
 A built-in, generated or minimized scenario runs once, and fails only by a violated property or by its own lines.
+So does an unchanged file of the regression corpus.
 Several scenarios are reported as with --quiet, and the last line has the worst verdict.
 
 With --seed and --faults but no SCENARIO, the scenario is generated from the seed, exactly as in a sweep. --inject adds
@@ -48,7 +49,7 @@ To see inside a run, --trace lists its messages and events, and --at shows every
 flight at one moment. Together they show the trace up to that moment. Neither changes the run.
 PREPARING and LOG_ALIGNMENT are one state: aligned prints the second name, and a scenario may use either.
 
---allow-known accepts the violations that published findings cause. It never accepts harm or a false line.
+--allow-known accepts the violations that published findings cause. It never accepts a runbook's harm or a false line.
 
 --leader runs another partition leader in place of the built-in one. --set then declares an option that this leader follows.
 A file that was stored from such a run needs the same --leader again; a file never starts a program.

@@ -25,7 +25,7 @@ func Remedy(fixes []string) string {
 	if len(fixes) == 0 {
 		return noKnownFlaw + "this failure, so check the scenario's steps and expectations first"
 	}
-	return "this run passes only with a fix: " + setFlags(fixes)
+	return "this run passes with a fix: " + setFlags(fixes)
 }
 
 // Advise returns a verdict with only PassesWith and Advice. r is the result of running s with o under d.

@@ -25,6 +25,7 @@ var nameKinds = []nameKind{
 	{"unknown statement", "mirrorsim help language", failoverAsName},
 	{"unknown action", "mirrorsim help language", failoverAsName},
 	{"unknown expectation", "mirrorsim help language", nil},
+	{"unknown error code", "mirrorsim help language", nil},
 	{"unknown failpoint", "mirrorsim help language", nil},
 	{"unknown flag", "--help", nil},
 }

@@ -1,6 +1,6 @@
 package format
 
-// Keywords returns the words that the parser accepts at the start of a statement, after "until" and after "expect".
-func Keywords() (first, afterUntil, afterExpect []string) {
-	return keywords(), conditionKeywords(), expectKeywords()
+// Keywords returns the words that the parser accepts at the start of a statement, after "until", after "expect", and as an error code.
+func Keywords() (first, afterUntil, afterExpect, errorCodes []string) {
+	return append(keywords(), scopeKeywords...), conditionKeywords(), expectKeywords(), codeNames()
 }

@@ -21,7 +21,7 @@ func TestARunbookThatDoesNotFinishFailsAndNamesItsFix(t *testing.T) {
 	untilRefusal = strings.Replace(untilRefusal, "fault crash east\n", "leave east-app\nuntil caught-up * in to-west\nfault crash east\n", 1)
 	for _, options := range [][]Option{nil, {AllowKnown()}} {
 		report := failureOf(t, func(r *recorder) { RunText(r, untilRefusal+"until writable west/orders within 1m\n", options...) })
-		if !strings.Contains(report, "passes only with a fix: --set ") || !strings.Contains(report, "stop-from=any") {
+		if !strings.Contains(report, "passes with a fix: --set ") || !strings.Contains(report, "stop-from=any") {
 			t.Error(report)
 		}
 	}
