@@ -95,6 +95,7 @@ func Boot(spec *Spec) node.Boot {
 		b.mirror.Start(first, env)
 		b.transaction.Start(first)
 		b.verifier.Start(first)
+		b.group.Start(first)
 		out.Arm(node.Timer{Kind: timerHeartbeat}, spec.Settings.BrokerHeartbeat, 0)
 		out.Arm(node.Timer{Kind: timerCheckpoint}, spec.Settings.Checkpoint, 0)
 		return b
@@ -219,6 +220,9 @@ func (b *Broker) fired(t node.Timer, env *replica.Env) {
 		}
 	case txn.TimerVerify:
 		b.verifier.TimedOut(t.Partition, t.Peer, env)
+		return
+	case group.TimerValidate:
+		b.group.AbandonValidation(t.Partition, t.Peer, env)
 		return
 	}
 	if r := b.find(t.Partition); r != nil {

@@ -271,6 +271,18 @@ func (r *Replica) OffsetForLeaderEpoch(from id.Node, req *wire.OffsetForLeaderEp
 		if epoch, end, ok := r.Log.EndOffsetForReader(req.LeaderEpoch); ok {
 			res.LeaderEpoch, res.EndOffset = epoch, end
 		}
+		if req.Position != 0 && !r.hasStableRecord(req.Position-1, req.LeaderEpoch) {
+			res.Code = wire.OffsetOutOfRange
+		}
 	}
 	env.Out.Send(from, res)
+}
+
+// hasStableRecord reports whether a read_committed consumer can get past offset here, in a batch of that leader epoch.
+func (r *Replica) hasStableRecord(offset int64, epoch int32) bool {
+	if offset < r.Log.Start() || offset >= r.Log.LastStable() {
+		return false
+	}
+	next := r.Log.Read(offset, r.Log.End(), 1)
+	return len(next) > 0 && next[0].Base <= offset && next[0].LeaderEpoch == epoch
 }
