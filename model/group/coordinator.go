@@ -59,7 +59,12 @@ func (g *group) exists() bool {
 
 // Clone is a deep copy; requests and records are shared.
 func (c *Coordinator) Clone() Coordinator {
-	return Coordinator{shards: c.shards.Clone((*shard).clone), Heard: c.Heard.Clone(), validations: slices.Clone(c.validations), sequence: c.sequence}
+	return Coordinator{
+		Heard:       c.Heard.Clone(),
+		shards:      c.shards.Clone((*shard).clone),
+		validations: slices.Clone(c.validations),
+		sequence:    c.sequence,
+	}
 }
 
 // AppendState appends what is not derived from the log: how far each shard has loaded, what members read, who waits to join, and
