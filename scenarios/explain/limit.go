@@ -127,12 +127,12 @@ func describeLimit(l *mechanism.Limit) Finding {
 	return Finding{Name: l.Name, Title: l.Title, Harm: l.Harm, Limit: true}
 }
 
-// limitClause says why a limit is outside the promise of hardened.
+// limitClause marks a limit, and names the assumption that it breaks, if any.
 func limitClause(name string) string {
 	for _, l := range mechanism.Limits() {
-		if l.Name == name {
+		if l.Name == name && l.Breaks != nil {
 			return "a limit of hardened, which assumes that " + l.Breaks.Text
 		}
 	}
-	return "a limit of hardened" // a stored report can name one that has been fixed
+	return "a limit of hardened"
 }

@@ -6,7 +6,7 @@
 // Evidence that is too loose names the wrong finding, and hides a new bug from --strict, so when in doubt require more. A title may name
 // the trigger in the finding's own scenario, such as a crash. The evidence requires the flaw, whatever has triggered it.
 //
-// A known limit of hardened breaks one of its assumptions. That alone excuses nothing: the evidence in limits.go also names the record,
+// Breaking an assumption of hardened excuses nothing by itself. The evidence of each known limit, in limits.go, also names the record,
 // broker or group of the violation, and includes the event that makes the failure unavoidable.
 //
 // other_cause_test.go gives a history another cause, and checks that the evidence refuses it. Every limit needs such a case.

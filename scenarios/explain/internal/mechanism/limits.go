@@ -8,12 +8,12 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// Limit is a way in which hardened is known to violate a property once one of its assumptions is broken.
+// Limit is a way in which hardened is known to violate a property.
 type Limit struct {
 	Name       string // of its scenario in scenarios/corpus/limits
 	Title      string
-	Harm       string // as in format.Finding
-	Breaks     Assumption
+	Harm       string      // as in format.Finding
+	Breaks     *Assumption // nil if its scenario argues why brokers cannot avoid it
 	properties []string
 	evidence   fact
 }
@@ -23,7 +23,7 @@ var limits = []Limit{
 		Name:       "both-compacted-after-expiry",
 		Title:      "A key that both clusters have compacted is lost by an early promotion",
 		Harm:       "loss",
-		Breaks:     withinDeleteRetention,
+		Breaks:     &withinDeleteRetention,
 		properties: []string{"promotion-keeps", "electable-complete"},
 		evidence:   forEachNamedRecord((*scene).compactedOnBothClusters),
 	},
@@ -31,7 +31,7 @@ var limits = []Limit{
 		Name:   "replica-misses-an-expired-marker",
 		Title:  "A replica that misses an expired transaction marker blocks or misleads read_committed consumers",
 		Harm:   "consumers",
-		Breaks: withinDeleteRetention,
+		Breaks: &withinDeleteRetention,
 		properties: []string{
 			"client-records", "client-transactions", "consumer-progress", "electable-complete", "group-offset", "no-open-transaction",
 			"promotion-keeps", "loss-accounted"},
@@ -48,7 +48,7 @@ var limits = []Limit{
 		Name:       "initial-state-shared-epoch",
 		Title:      "A refill mixes two clusters' batches of one leader epoch",
 		Harm:       "divergence",
-		Breaks:     hardenedFromTheStart,
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"log-matching"},
 		evidence:   all(shows(symptom.WrongRefill), (*scene).initialLogsShareNamedEpoch),
 	},
@@ -56,7 +56,7 @@ var limits = []Limit{
 		Name:       "migration-sync-overtaken",
 		Title:      "A delayed or stale response from an unmodified source restores older metadata",
 		Harm:       "bookkeeping",
-		Breaks:     hardenedFromTheStart,
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"metadata-sync"},
 		evidence: all((*scene).hasUnmodifiedSource, either(
 			all(shows(symptom.OutdatedSync), (*scene).writesWhatItRead,
@@ -67,7 +67,7 @@ var limits = []Limit{
 		Name:       "migration-source-without-a-leader",
 		Title:      "An unmodified source keeps Kafka's bug that leaves a partition without a leader",
 		Harm:       "unavailable",
-		Breaks:     hardenedFromTheStart,
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"isr-heals", "reaches-desired", "lag-drains", "consumer-progress", "becomes-writable", "fault-isolation"},
 		evidence: either(
 			(*scene).lostLeaderOnUnmodifiedCluster,
@@ -77,7 +77,7 @@ var limits = []Limit{
 		Name:       "migration-gap-is-not-refilled",
 		Title:      "After an unclean election, the copy of an unmodified source keeps a compaction gap that it has copied",
 		Harm:       "loss",
-		Breaks:     hardenedFromTheStart,
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"exact-cut"},
 		evidence:   all(keptGap, (*scene).copiedGapOfUnmodifiedSource),
 	},
@@ -85,7 +85,7 @@ var limits = []Limit{
 		Name:       "migration-lme-in-own-epoch",
 		Title:      "After an unclean election, the copy of an unmodified source cannot be aligned again",
 		Harm:       "unavailable",
-		Breaks:     hardenedFromTheStart,
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"reaches-desired", "lag-drains"},
 		evidence:   all((*scene).awaitsConfirmingFetch, (*scene).asksUnmodifiedSourceForOwnEpoch),
 	},
@@ -93,7 +93,7 @@ var limits = []Limit{
 		Name:       "divergence-below-the-log-start",
 		Title:      "In an unmodified cluster, a follower misses a divergence among deleted records, and keeps their producer state",
 		Harm:       "consumers",
-		Breaks:     hardenedFromTheStart,
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"cross-check", "loss-accounted", "consumer-progress"},
 		evidence:   all((*scene).onUnmodifiedCluster, either((*scene).acknowledgesUntruncatedWrite, hangingTransaction)),
 	},
@@ -101,7 +101,7 @@ var limits = []Limit{
 		Name:       "migration-follower-starts-above-a-record",
 		Title:      "After an unclean election in an unmodified cluster, a follower with an empty log skips new records",
 		Harm:       "loss",
-		Breaks:     hardenedFromTheStart,
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"electable-complete", "durability", "linearizable-log", "loss-accounted"},
 		evidence:   all((*scene).onUnmodifiedCluster, either((*scene).resumesAboveNamedOffset, (*scene).fetchesAboveNamedOffset)),
 	},
@@ -109,7 +109,7 @@ var limits = []Limit{
 		Name:       "refused-isr-change-arrives-late",
 		Title:      "In an unmodified cluster, a late copy of a refused AlterPartition request adds a lagging replica to the ISR",
 		Harm:       "loss",
-		Breaks:     hardenedFromTheStart,
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"durability", "electable-complete", "linearizable-log", "loss-accounted", "cross-check", "client-records"},
 		evidence:   all(lossOnElection, (*scene).onUnmodifiedCluster, (*scene).joinsByRefusedRequest),
 	},
@@ -117,7 +117,7 @@ var limits = []Limit{
 		Name:       "abort-lost-in-an-unclean-election",
 		Title:      "In an unmodified cluster, an unclean election commits a record that a replica compacts away as aborted",
 		Harm:       "loss",
-		Breaks:     hardenedFromTheStart,
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"electable-complete"},
 		evidence:   all((*scene).onUnmodifiedCluster, forEachNamedRecord((*scene).compactedUnderLostAbort)),
 	},
@@ -125,9 +125,16 @@ var limits = []Limit{
 		Name:       "follower-rejoins-with-a-gap",
 		Title:      "In an unmodified cluster, a follower rejoins the ISR without a record that it compacted away before an unclean election",
 		Harm:       "loss",
-		Breaks:     hardenedFromTheStart,
+		Breaks:     &hardenedFromTheStart,
 		properties: []string{"loss-accounted"},
 		evidence:   all((*scene).onUnmodifiedCluster, forEachNamedRecord((*scene).compactedForLostSuccessor)),
+	},
+	{
+		Name:       "processor-rereads-an-aborted-input",
+		Title:      "A processor reads a transaction again from a deposed leader, after a failback has aborted it",
+		Harm:       "consumers",
+		properties: []string{"exactly-once"},
+		evidence:   all(shows(symptom.UncommittedRead), (*scene).readsTruncatedCommitFromDeposedLeader),
 	},
 }
 
@@ -151,7 +158,7 @@ func LimitBehind(s *format.Scenario, o runner.Options, p runner.Problem) (*Limit
 func (s *scene) limit() *Limit {
 	for i := range limits {
 		l := &limits[i]
-		if slices.Contains(l.properties, s.property) && l.Breaks.isBroken(s) && l.evidence(s) {
+		if slices.Contains(l.properties, s.property) && (l.Breaks == nil || l.Breaks.isBroken(s)) && l.evidence(s) {
 			return l
 		}
 	}
