@@ -124,8 +124,8 @@ func (s *scene) stopSkipsMissedMarker() bool {
 	return s.here.after(s.here.last(entered(record.Stopping))).has(stopped) && s.leaderMissedMarker()
 }
 
-// readsTruncatedCommitFromDeposedLeader: a leader truncated the COMMIT marker of the named record, and kept the record. The named client then
-// read the record from a deposed leader that still had the marker, in a fetch that ended before it.
+// readsTruncatedCommitFromDeposedLeader: a leader truncated the COMMIT marker of the named record, and kept the record. The named client
+// then read the record from a deposed leader that still had the marker, in a fetch that ended before it.
 func (s *scene) readsTruncatedCommitFromDeposedLeader() bool {
 	offset := s.facts.Offset
 	write := s.here.last(kind(event.Appended), writesOffset(offset))
@@ -143,7 +143,9 @@ func (s *scene) readsTruncatedCommitFromDeposedLeader() bool {
 	}
 	return s.history.after(cut).has(s.byNamedNode, kind(event.ConsumerRead), func(e *event.Event) bool {
 		read, earlier := typed.AsConsumerRead(e), s.here.before(e)
-		endsInside := read.Partition == s.partition && read.Cluster == s.cluster && read.From <= offset && offset < read.To && read.To <= end
-		return endsInside && earlier.registeredLeader() != read.Broker && !earlier.after(marker).has(by(read.Broker), truncationOf(end))
+		isHere := read.Partition == s.partition && read.Cluster == s.cluster
+		endsInside := read.From <= offset && offset < read.To && read.To <= end
+		hasMarker := !earlier.after(marker).has(by(read.Broker), truncationOf(end))
+		return isHere && endsInside && hasMarker && earlier.registeredLeader() != read.Broker
 	})
 }
