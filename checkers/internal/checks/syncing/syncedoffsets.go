@@ -20,7 +20,16 @@ import (
 // The offset itself may decrease: the group can rewind, and the destination clamps offsets to its log.
 type offsetSyncOrder struct {
 	checks.Defaults
-	offsets []syncedOffset
+	offsets  []syncedOffset
+	discards []discard // of all clusters, because a mirror learns them from its source
+}
+
+// discard is an offset to which a leader has truncated its log, when or after it removed a whole leader epoch. Under
+// offset-reclamp=all-and-fence the epoch ends there, even if lower epochs have filled the truncated offsets again.
+type discard struct {
+	partition id.Partition
+	epoch     int32
+	offset    int64
 }
 
 // syncedOffset is one group's offset of one partition on a destination.
@@ -38,11 +47,11 @@ type syncedOffset struct {
 func (*offsetSyncOrder) Properties() []property.ID { return []property.ID{property.MetadataSync} }
 
 func (*offsetSyncOrder) Kinds() []event.Kind {
-	return []event.Kind{event.OffsetCommitted, event.ReplicaReported}
+	return []event.Kind{event.OffsetCommitted, event.ReplicaReported, event.Truncated}
 }
 
 func (c *offsetSyncOrder) Clone() checks.Checker {
-	return &offsetSyncOrder{offsets: slices.Clone(c.offsets)}
+	return &offsetSyncOrder{offsets: slices.Clone(c.offsets), discards: slices.Clone(c.discards)}
 }
 
 func (c *offsetSyncOrder) AppendState(dst []byte) []byte {
@@ -50,15 +59,54 @@ func (c *offsetSyncOrder) AppendState(dst []byte) []byte {
 		dst = checks.AppendInts(dst, int64(x.cluster), int64(x.source), int64(x.partition.Word()), int64(x.group))
 		dst = checks.AppendInts(dst, x.life, x.version, x.applied, x.lowestClamp, x.highestStart)
 	}
+	for _, d := range c.discards {
+		dst = checks.AppendInts(dst, int64(d.partition.Word()), int64(d.epoch), d.offset)
+	}
 	return dst
 }
 
 func (c *offsetSyncOrder) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
 	here := l.Cluster(e.Node)
-	if e.Kind == event.OffsetCommitted {
+	switch e.Kind {
+	case event.OffsetCommitted:
 		c.observeCommit(l, e, here, r)
+	case event.ReplicaReported:
+		c.observeReport(l, e, here)
+	case event.Truncated:
+		c.observeTruncation(l, e)
+	}
+}
+
+// observeTruncation records where the epochs end that a leader has discarded, now or earlier.
+func (c *offsetSyncOrder) observeTruncation(l *ledger.Ledger, e *event.Event) {
+	log := l.Log(e.Node, e.Partition)
+	if len(l.Cut) == 0 || log == nil || log.Role != ledger.Leading || l.Topology.Options["offset-reclamp"] != "all-and-fence" {
 		return
 	}
+	kept := min(log.End, l.Cut[0].Batch.Base) // a log that restarts at a higher offset keeps nothing
+	for _, d := range c.discards {
+		if d.partition == e.Partition && d.offset > kept {
+			c.addDiscard(discard{e.Partition, d.epoch, kept})
+		}
+	}
+	for _, entry := range l.Cut {
+		if epoch := entry.Batch.LeaderEpoch; !hasEpoch(log, epoch) {
+			c.addDiscard(discard{e.Partition, epoch, kept})
+		}
+	}
+}
+
+func (c *offsetSyncOrder) addDiscard(d discard) {
+	if !slices.Contains(c.discards, d) {
+		c.discards = append(c.discards, d)
+	}
+}
+
+func hasEpoch(log *ledger.Shadow, epoch int32) bool {
+	return slices.ContainsFunc(log.Epochs(), func(e ledger.Epoch) bool { return e.Epoch == epoch })
+}
+
+func (c *offsetSyncOrder) observeReport(l *ledger.Ledger, e *event.Event, here id.Cluster) {
 	report := typed.AsReplicaReported(e)
 	for i := range c.offsets {
 		if x := &c.offsets[i]; report.Cause == event.ReportOffsetSync && x.cluster == here && x.partition == e.Partition {
@@ -96,12 +144,12 @@ func (c *offsetSyncOrder) observeCommit(l *ledger.Ledger, e *event.Event, here i
 	if x.source != source || x.life != e.Life {
 		x.source, x.life, x.applied, x.lowestClamp = source, e.Life, 0, 0
 	}
-	x.synced(l, commit.Offset, e, r)
+	x.synced(l, commit.Offset, c.discards, e, r)
 	x.version, x.lowestClamp, x.highestStart = commit.StoredEnd, math.MaxInt64, 0
 }
 
 // synced finds the oldest source commit that the synced offset may be a copy of, and that is not older than the last one.
-func (x *syncedOffset) synced(l *ledger.Ledger, offset int64, e *event.Event, r *checks.Reporter) {
+func (x *syncedOffset) synced(l *ledger.Ledger, offset int64, discards []discard, e *event.Event, r *checks.Reporter) {
 	pt := l.Seek(e.Partition)
 	original, log := l.Groups.Committed(x.group, x.source, pt.Slot), l.Logs.OfCluster(pt, x.cluster)
 	if original == nil || log == nil {
@@ -113,7 +161,7 @@ func (x *syncedOffset) synced(l *ledger.Ledger, offset int64, e *event.Event, r 
 	var next *ledger.PastCommit
 	for past := original.Last; past != nil; next, past = past, past.Previous {
 		switch {
-		case past.Version >= x.applied && x.mayBecome(past, offset, log):
+		case past.Version >= x.applied && x.mayBecome(past, offset, log, discards):
 			oldest = min(oldest, past.Version)
 		case past.Offset == offset && next != nil:
 			replacedBy = max(replacedBy, next.Index)
@@ -130,13 +178,15 @@ func (x *syncedOffset) synced(l *ledger.Ledger, offset int64, e *event.Event, r 
 }
 
 // mayBecome reports whether clamping the source's commit to the destination's log can give offset.
-func (x *syncedOffset) mayBecome(commit *ledger.PastCommit, offset int64, log *ledger.Shadow) bool {
+func (x *syncedOffset) mayBecome(commit *ledger.PastCommit, offset int64, log *ledger.Shadow, discards []discard) bool {
 	switch {
 	case commit.Offset == offset:
 		return true
 	case commit.Offset < offset:
 		return commit.Offset >= 0 && offset <= max(log.Start, x.highestStart)
 	case offset >= x.lowestClamp:
+		return true
+	case slices.Contains(discards, discard{x.partition, commit.Epoch, offset}) && !hasEpoch(log, commit.Epoch):
 		return true
 	}
 	i := log.Position(offset) // the commit's leader epoch may end here
