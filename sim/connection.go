@@ -17,15 +17,20 @@ import (
 // patience is what lets a request's timeout be prolonged. The zero value belongs to a timer that fires when it is due.
 type patience struct {
 	servers node.Servers
-	since   id.Duration // when the request was sent
+	since   id.Duration // when the first request was sent
 	left    id.Duration // by how much the timer can still be prolonged
 }
 
-func (w *World) patienceOf(op *node.TimerOp) patience {
+// patienceOf returns the patience of t once op has armed it.
+func (w *World) patienceOf(t *timer, op *node.TimerOp) patience {
 	if !op.AwaitsResponse || w.quantum > 0 {
 		return patience{}
 	}
-	return patience{servers: op.Servers, since: w.now, left: node.ResponseTimeout - op.After}
+	since := w.now
+	if op.Joins && t.armed {
+		since = t.patience.since
+	}
+	return patience{servers: op.Servers, since: since, left: node.ResponseTimeout - op.After}
 }
 
 // prolong makes a timer that is due wait once more if the response can still come, and reports whether it did.

@@ -36,6 +36,33 @@ func TestARequestIsAwaitedWhileItsConnectionHolds(t *testing.T) {
 	}
 }
 
+func TestAnotherRequestDoesNotHideAFailedConnection(t *testing.T) {
+	const client, server, interval = 1, 0, 2 * id.Second
+	for name, c := range map[string]struct {
+		between func(*World)
+		fires   id.Duration // after the second request
+	}{
+		"a silent server":     {func(*World) {}, node.ResponseTimeout},
+		"a crash and restart": {func(w *World) { w.Crash(server, nil); w.Restart(server) }, interval},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := wired(calm(), Network{}, nodes(note, noteTimers)...)
+			var out node.Effects
+			out.Await(node.Timer{Kind: 1}, server, interval)
+			out.AwaitAnother(node.Timer{Kind: 1}, server, interval)
+			w.setTimer(client, &out.Timers[0])
+			until(w, 5*id.Second)
+			c.between(w)
+			w.setTimer(client, &out.Timers[1])
+			want := w.Now() + c.fires
+			until(w, id.Minute)
+			if fired := arrivals(w); len(fired) != 1 || fired[0].At != want {
+				t.Errorf("the timer fired %v, want once at %v", fired, want)
+			}
+		})
+	}
+}
+
 func TestARoundTripAboveTheTimeoutDropsTheConnection(t *testing.T) {
 	const client, server, timeout = 0, 1, 2 * id.Second
 	delay := func(eachWay id.Duration) func(*World) {

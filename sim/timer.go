@@ -95,7 +95,7 @@ func (w *World) setTimer(n id.Node, op *node.TimerOp) {
 	}
 	t := &w.timers.slots[s]
 	w.seq++
-	t.wait, t.patience = after, w.patienceOf(op)
+	t.wait, t.patience = after, w.patienceOf(t, op)
 	t.armed, t.at, t.seq = true, w.tick(w.now+after), w.timerSeq(t)
 	w.queueInTime(s)
 }

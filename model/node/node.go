@@ -88,6 +88,8 @@ type TimerOp struct {
 	// AwaitsResponse makes the timer the timeout of requests to Servers. See [Effects.Await].
 	AwaitsResponse bool
 	Servers        Servers
+	// Joins says that the timer stays the timeout of the requests for which it is armed. See [Effects.AwaitAnother].
+	Joins bool
 }
 
 // Servers are the receivers of the requests that share a timeout.
@@ -128,6 +130,12 @@ func (e *Effects) Arm(t Timer, after, jitter id.Duration) {
 // failed or [ResponseTimeout] has passed. The response does not affect t, so the node cancels it or arms it again.
 func (e *Effects) Await(t Timer, server id.Node, interval id.Duration) {
 	e.AwaitAll(t, Servers{First: server}, interval)
+}
+
+// AwaitAnother is like Await for one more request to a server for which t may be armed already. The timeout starts again, but t still
+// fires if the connection has failed since the earlier requests were sent.
+func (e *Effects) AwaitAnother(t Timer, server id.Node, interval id.Duration) {
+	e.Timers = append(e.Timers, TimerOp{Timer: t, After: interval, AwaitsResponse: true, Servers: Servers{First: server}, Joins: true})
 }
 
 // AwaitAll is like Await for requests to several servers. One failed connection fires t.

@@ -77,7 +77,7 @@ func (SyncRecheck) decision() Decision {
 		option("versioned", "As recheck, and each write carries the version of the source's state. The controller and the group "+
 			"coordinators store it, and refuse an older one. The controller stores it even if nothing else changes. An expired "+
 			"offset's tombstone keeps it. The controller also refuses a write of a fenced broker, or one that its broker's heartbeats "+
-			"have abandoned after 20 s."))
+			"have abandoned after 20 s. An offset sync stops waiting for a broker once a connection to it has failed."))
 }
 
 // RechecksSync reports whether a metadata sync discards outdated source metadata and writes that a pause or stop has

@@ -10,11 +10,16 @@ import (
 
 // An offset sync has one timeout for each broker that it asks, so a broker that is down does not cut short the wait for a slow one.
 
-// send sends a request of the sync, and restarts the timeout of its receiver.
+// send sends a request of the sync, and restarts the timeout of its receiver. With sync-recheck=versioned, that does not hide a
+// connection failure since an earlier request. The sync would wait for the lost response for a whole timeout, and no other could begin.
 func (s *groupSync) send(to id.Node, request wire.Body, env Env) {
-	s.awaited = s.awaited.With(to)
 	env.Out.Send(to, request)
-	env.Out.Await(s.timer(to, env), to, env.Settings.FetchTimeout)
+	if s.awaited.Has(to) && env.Config.VersionsSync() {
+		env.Out.AwaitAnother(s.timer(to, env), to, env.Settings.FetchTimeout)
+	} else {
+		env.Out.Await(s.timer(to, env), to, env.Settings.FetchTimeout)
+	}
+	s.awaited = s.awaited.With(to)
 }
 
 // timer returns the timeout of a broker, or for id.None the back-off of the failed lookups.
