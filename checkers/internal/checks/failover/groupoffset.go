@@ -90,7 +90,7 @@ func (x *groupOffset) stored(f *offsetStored, r *checks.Reporter) {
 			class.Violated(property.GroupOffset, f.violation(subject, c.index, claim, describeCommit(f)+", overwriting it"))
 		}
 	}
-	switch log := l.Logs.OfLeader(f.Part, f.Cluster); {
+	switch log := logOfCommit(f); {
 	case f.By != record.CommitMirror || log == nil:
 	case l.Topology.LowersOffsets && x.leaderEpoch == f.LeaderEpoch && log.End < f.Offset && f.Offset <= x.lastClamp().highWatermark:
 		x.commits = append(x.commits, groupCommit{f.Group, f.Offset, f.Index, log.End})
@@ -101,6 +101,16 @@ func (x *groupOffset) stored(f *offsetStored, r *checks.Reporter) {
 			class.Violated(property.GroupOffset, f.violation(commitSubject(f, s), 0, describeCommit(f), problem))
 		}
 	}
+}
+
+// logOfCommit returns the log that a mirror's commit must fit, or nil if nobody leads. A broker that is back without some of its writes
+// is named as the leader until the controller fences it. Its log was not truncated, so an intact electable replica stands in for it.
+func logOfCommit(f *offsetStored) *ledger.Shadow {
+	log := f.Ledger.Logs.OfLeader(f.Part, f.Cluster)
+	if log != nil && log.LostEnd > 0 {
+		return f.Ledger.Logs.OfCluster(f.Part, f.Cluster)
+	}
+	return log
 }
 
 // offsetCheck starts a check that compares a group's committed offset with the log.

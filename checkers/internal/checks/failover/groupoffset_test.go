@@ -151,6 +151,40 @@ func TestGroupOffsetHolds(t *testing.T) {
 	}
 }
 
+// A commit arrives late, while the controller still names a leader that has lost its disk. The intact replica's log decides.
+func TestLateCommitAfterTheLeaderLostItsDisk(t *testing.T) {
+	for _, c := range []struct {
+		name   string
+		end    int64 // of both logs, before the loss
+		offset int64
+		epoch  int32
+		want   string // "" if it holds
+	}{
+		{"within the log", 3, 3, 0, ""},
+		{"above the high watermark", 3, 4, 0, "that is above the high watermark 3"},
+		{"in another epoch", 3, 3, 1, "the preceding batch is at offset 2"},
+		{"above a truncation", 2, 3, 0, "after the log was truncated to offset 2, but it did not lower it"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			b := Mirrored()
+			b.Report(event.ReportOffsetSync, B0)
+			if c.end < 3 {
+				b.Cut(ClusterB, c.end, event.Diverged)
+			}
+			b.RestartsWith(B0, event.DiskLost, 0)
+			b.CommitStored(ClusterB, record.CommitMirror, c.offset, c.epoch)
+			rules := TwoClusters
+			rules.LowersOffsets = true
+			s := JudgeBy(t, rules, b.Events)
+			if c.want != "" {
+				WantViolated(t, s, property.GroupOffset.String(), c.want)
+			} else if v := VerdictOf(t, s, property.GroupOffset.String()); v.Status != property.Holds {
+				t.Errorf("%v: %v", v.Status, v.Violations)
+			}
+		})
+	}
+}
+
 // TestGroupReads: what a group reads a second time, on another cluster too, and what it passes over are counted.
 func TestGroupReads(t *testing.T) {
 	b := Mirrored()
