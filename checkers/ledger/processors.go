@@ -67,6 +67,7 @@ func (rs *Records) foldProcessor(app *processing.App, e *event.Event) {
 		if x.Position >= 0 {
 			app.Begin(x.Partition, func() processing.Past { return pastOf(l.addPart(x.Partition), x.Position) })
 			app.Positioned(x.Partition)
+			app.Moved(x.Cluster, x.Partition, x.Position, l.addPart(x.Partition).In[x.Cluster].highestStart)
 		}
 	case typed.BatchProcessed:
 		if x.Batch != nil {

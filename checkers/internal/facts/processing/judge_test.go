@@ -170,6 +170,34 @@ func TestAStayOwesAResultOnlyBelowItsCommittedOffset(t *testing.T) {
 	}
 }
 
+func TestAStayWithoutACommittedOffsetBeginsAtTheLogStart(t *testing.T) {
+	for _, test := range []struct {
+		name                              string
+		committed, position, highestStart int64
+		owed                              int // of four inputs
+	}{
+		{"at the log start", -1, 2, 2, 2},
+		{"above the log start", -1, 3, 1, 3},
+		{"after the log start has moved back", -1, 0, 2, 4},
+		{"with a committed offset", 0, 2, 2, 4},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			c := newCluster()
+			for i := range uint64(4) {
+				c.append(input, record.Record{Key: 1, Value: i}, readable)
+			}
+			c.app.EndStays(func(processing.Stay) bool { return true })
+			c.app.BeginStay(0, input, test.committed)
+			c.app.Moved(0, input, test.position, test.highestStart)
+			c.app.OffsetCommitted(0, input, 4)
+			c.app.Moved(0, input, 4, 4) // a later position waives nothing
+			if got := countsOf(c.app.JudgeStay(c.app.Stays()[1], c)); got != (counts{NoResult: test.owed}) {
+				t.Errorf("got %+v, want %d inputs without a result", got, test.owed)
+			}
+		})
+	}
+}
+
 func TestAnInputThatWasSupersededBeforeItsReadOwesNoResult(t *testing.T) {
 	c := newCluster()
 	c.append(input, record.Record{Key: 1, Value: 1}, readable)

@@ -34,6 +34,15 @@ func (a *App) BeginStay(c id.Cluster, p id.Partition, offset int64) {
 	}
 }
 
+// Moved records that the application has taken a position in p on cluster c, whose leaders have had log start offsets up to highestStart.
+// Without a committed offset, a stay begins where the log began for the application. A restart or an election can bring back the records
+// below that. A position above every log start offset skips inputs.
+func (a *App) Moved(c id.Cluster, p id.Partition, position, highestStart int64) {
+	if s := a.stay(c, p); s != nil && s.to < 0 {
+		s.from = min(position, highestStart)
+	}
+}
+
 // OffsetCommitted records that cluster c has acknowledged a transaction with an offset of p.
 func (a *App) OffsetCommitted(c id.Cluster, p id.Partition, offset int64) {
 	if s := a.stay(c, p); s != nil {
