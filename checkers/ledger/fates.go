@@ -66,9 +66,18 @@ func (t tracker) raised(s *Shadow, from int64) {
 			if confirms && h.unclean && s.LeaderEpoch < t.cp.ExcusedBelow && x.Committed == 0 && x.Replicas.Len() == 1 {
 				t.damage(x.Batch, " let a deposed leader commit ") // it has heard neither that it was deposed nor that it leads again
 			}
+			if h.node != t.e.Node && s.LeaderEpoch < t.cp.ExcusedBelow && x.Committed == 0 && x.Held && x.Mirrored > 0 {
+				x.Fate = committed.Faulted // the newest leader has mirrored it too, but its ISR need not have it yet
+			}
 			t.commit(x, s.LeaderEpoch)
 		}
 	}
+}
+
+// onlyDeposedLeaderCommitted reports whether x was committed only by a leader that a fault had deposed, and is not recorded as damage.
+// If the cluster loses x before its own leader has committed it, that fault is the reason.
+func (t tracker) onlyDeposedLeaderCommitted(x *committed.Batch) bool {
+	return x.Fate == committed.Faulted && t.cp.History.Fault(0, committed.Is(x.Batch)) == ""
 }
 
 // commit marks x as committed by the leader of the given epoch. The newest leader may already lack it.
@@ -140,7 +149,7 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 			t.pt.Loss.TakenAgain(t.c, x.Batch)
 			t.Records.reloadTransactions(t.c, s, x.Transactions)
 		case !has && x.Held:
-			t.vanished(x, faulted)
+			t.vanished(x, faulted || t.onlyDeposedLeaderCommitted(x))
 			t.Records.reloadTransactions(t.c, s, x.Transactions)
 		case !has && x.Expired && x.Fate == committed.Deleted && x.Last >= s.Start && faulted && changed:
 			t.damage(x.Batch, " removed ") // a deleted marker still shapes the producer state

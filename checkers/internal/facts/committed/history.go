@@ -43,7 +43,8 @@ type Batch struct {
 	DeletedBelow int64 // a successful DeleteRecords has deleted its records below this offset
 
 	// Fate is decided when any leader removes the batch. A truncation reaches the ISR gradually, so the next leader may hold the
-	// batch again. The fate is cleared only when a high watermark rises above the batch.
+	// batch again. The fate is cleared only when a high watermark rises above the batch. Until then, a mirrored batch is also
+	// Faulted if only a leader that a fault has deposed has committed it.
 	Fate Fate
 }
 
