@@ -70,6 +70,7 @@ func TestClassifyAcceptsTheVariantsOfLimits(t *testing.T) {
 		"follower":   "follower-rejoins-with-a-gap",
 		"gap":        "migration-gap-is-not-refilled",
 		"migration":  "migration-sync-overtaken",
+		"own":        "migration-lme-in-own-epoch",
 		"refused":    "refused-isr-change-arrives-late",
 		"replica":    "replica-misses-an-expired-marker",
 		"source":     "migration-source-without-a-leader",

@@ -22,6 +22,7 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		"follower-rejoins-without-a-reused-offset": {"loss-accounted"},
 		"divergence-expires-before-a-retry":        {"cross-check"},
 		"gap-of-an-unmodified-sources-own-cleaner": {"exact-cut"},
+		"own-epoch-returns-while-mirroring":        {"lag-drains"},
 		"divergence-hides-a-marker":                {"consumer-progress"},
 		"divergence-of-a-deposed-leader":           {"consumer-progress"},
 		"migration-config-write-held-up":           {"metadata-sync"},

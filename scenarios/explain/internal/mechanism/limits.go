@@ -87,7 +87,9 @@ var limits = []Limit{
 		Harm:       "unavailable",
 		Breaks:     &hardenedFromTheStart,
 		properties: []string{"reaches-desired", "lag-drains"},
-		evidence:   all((*scene).awaitsConfirmingFetch, (*scene).asksUnmodifiedSourceForOwnEpoch),
+		evidence: either(
+			all((*scene).awaitsConfirmingFetch, (*scene).asksUnmodifiedSourceForOwnEpoch),
+			all(shows(symptom.Lag), (*scene).mirrorsFromOwnEpoch)),
 	},
 	{
 		Name:       "divergence-below-the-log-start",

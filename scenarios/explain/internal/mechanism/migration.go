@@ -235,18 +235,51 @@ func (s *scene) asksUnmodifiedSourceForOwnEpoch() bool {
 		return false
 	}
 	elected := s.here.before(lookup).last(uncleanElection)
-	fetch := s.on(s.sourceOf(lookup)).last(is(func(response typed.FetchAnswered) bool {
-		return response.Fetcher == event.MirrorFetcher && s.clusterOf(response.To) == s.cluster
-	}))
+	fetch := s.lastResponseToMirror(s.sourceOf(lookup))
 	if elected == nil || fetch == nil {
 		return false
 	}
+	return s.keptOwnBatch(elected, typed.AsFetchAnswered(fetch).LastFetchedEpoch) != nil && s.here.after(elected).has(stopped)
+}
+
+// mirrorsFromOwnEpoch: an unclean election chose a replica that had missed the alignment, and still has a batch that the cluster wrote
+// itself. The leader's last fetch names that batch's epoch, which an unmodified source answers with OFFSET_OUT_OF_RANGE.
+func (s *scene) mirrorsFromOwnEpoch() bool {
+	lookup := s.here.last(answeredLookup)
+	if lookup == nil || !s.clusters[s.sourceOf(lookup)].Unmodified {
+		return false
+	}
+	fetch := s.lastResponseToMirror(s.sourceOf(lookup))
+	if fetch == nil {
+		return false
+	}
+	response := typed.AsFetchAnswered(fetch)
+	if response.Code != wire.OffsetOutOfRange || response.To != s.here.registeredLeader() {
+		return false
+	}
+	aligned := s.here.after(lookup).first(kind(event.Aligned))
+	return s.here.after(aligned).before(fetch).has(uncleanElection, func(elected *event.Event) bool {
+		write := s.keptOwnBatch(elected, response.LastFetchedEpoch)
+		return write != nil && write.Index < aligned.Index && write.Node != aligned.Node
+	})
+}
+
+// lastResponseToMirror returns the source's last response to a mirror fetch of the violated cluster, or nil.
+func (s *scene) lastResponseToMirror(source id.Cluster) *event.Event {
+	return s.on(source).last(is(func(response typed.FetchAnswered) bool {
+		return response.Fetcher == event.MirrorFetcher && s.clusterOf(response.To) == s.cluster
+	}))
+}
+
+// keptOwnBatch returns an append by the elected broker, before its election, of a batch that the cluster wrote itself in the epoch and
+// that this broker has never truncated. It returns nil if there is none.
+func (s *scene) keptOwnBatch(elected *event.Event, epoch int32) *event.Event {
+	if !s.here.has(ownWrite, appendedInEpoch(epoch)) {
+		return nil
+	}
 	broker := typed.AsPartitionChanged(elected).Leader
-	return s.here.before(elected).has(by(broker), appendedInEpoch(typed.AsFetchAnswered(fetch).LastFetchedEpoch), func(e *event.Event) bool {
-		write := typed.AsAppended(e)
-		own := s.here.has(ownWrite, appendedInEpoch(write.BatchEpoch))
-		kept := !s.here.after(e).has(by(broker), truncationOf(write.BaseOffset))
-		return own && kept && s.here.after(elected).has(stopped)
+	return s.here.before(elected).first(by(broker), appendedInEpoch(epoch), func(e *event.Event) bool {
+		return !s.here.after(e).has(by(broker), truncationOf(typed.AsAppended(e).BaseOffset))
 	})
 }
 

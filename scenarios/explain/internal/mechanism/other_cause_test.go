@@ -143,6 +143,12 @@ var otherCausesOfLimits = map[string][]otherCause{
 	"migration-lme-in-own-epoch": {
 		{"migration-lme-in-own-epoch", "reaches-desired", "the alignment is stuck on a mirrored epoch",
 			every(func(response *typed.FetchAnswered) { response.LastFetchedEpoch = 0 })},
+		{"variants/own-epoch-returns-while-mirroring", "lag-drains", "the fetcher is stuck on a mirrored epoch",
+			every(func(response *typed.FetchAnswered) { response.LastFetchedEpoch = 0 })},
+		{"variants/own-epoch-returns-while-mirroring", "lag-drains", "the fetcher ignores a response that has no error",
+			every(func(response *typed.FetchAnswered) { response.Code = wire.OK })},
+		{"variants/own-epoch-returns-while-mirroring", "lag-drains", "a clean election chooses a replica that has missed the alignment",
+			every(func(change *typed.PartitionChanged) { change.Cause = event.CleanElection })},
 	},
 	"divergence-below-the-log-start": {
 		{"variants/divergence-hides-a-marker", "consumer-progress", "the follower skips a marker that its leader still has",
