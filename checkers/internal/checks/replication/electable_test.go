@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	. "mirrorsim/checkers/internal/checks/checktest"
+	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -50,5 +51,23 @@ func TestISRNeedsWhatItsOwnLeaderHasCommitted(t *testing.T) {
 				t.Errorf("%v, want %v: %v", v.Status, c.want, v.Violations)
 			}
 		})
+	}
+}
+
+// A clean election may lose the batch only until the cluster's own leader has committed it.
+func TestLossOfWhatADeposedLeaderHasCommitted(t *testing.T) {
+	for _, highWatermark := range []int64{1, 2} {
+		b := committedByDeposedLeader(event.UncleanElection, 1)
+		b.Register(ClusterB, event.IsrChange, id.SetOf(B0, B1))
+		b.HighWatermark(B1, highWatermark)
+		b.Elect(ClusterB, B0, event.CleanElection)
+		want := highWatermark == 2
+		if v := b.Verdict(t, TwoClusters, property.Durability); (v.Status == property.Violated) != want {
+			t.Errorf("high watermark %d: durability is %v, want violated = %t: %v", highWatermark, v.Status, want, v.Violations)
+		}
+		history := &Fold(b).Seek(b.Events[len(b.Events)-1].Partition).In[ClusterB].History
+		if damaged := history.Fault(0, committed.Any) != ""; damaged == want {
+			t.Errorf("high watermark %d: damaged = %t", highWatermark, damaged)
+		}
 	}
 }
