@@ -14,7 +14,7 @@ import (
 const languageIntroduction = `An index of the keywords of scenario files. These pages define them:
 
   docs/runbook-reference.md   declarations, steps, faults, expectations, losses and warnings
-  docs/protocol-testing.md    failpoints, choose, wrong, live, scopes, epoch names and initial logs
+  docs/protocol-testing.md    failpoints, choose, wrong, live, the scopes under and unless, epoch names and initial logs
 
 "mirrorsim scenarios --help" lists the settings.`
 

@@ -72,7 +72,12 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 		return
 	}
 	r.mirrored = r.mirrored || res.Mirrored
-	defer r.Log.CopyDiscarded(res.Discarded) // after any truncation, because an epoch that is still in the cache is not copied
+	r.applyResponse(res, env)
+	r.Log.CopyDiscarded(res.Discarded) // after any truncation, because an epoch that is still in the cache is not copied
+}
+
+// applyResponse appends, truncates or refills as the leader's response says, and then fetches again or backs off.
+func (r *Replica) applyResponse(res *wire.FetchResponse, env *Env) {
 	switch {
 	case r.side.Filling():
 		if !r.fillSideLog(res, env) {

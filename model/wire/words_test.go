@@ -140,14 +140,19 @@ func set(t *testing.T, v reflect.Value) {
 	case *bool:
 		*x = !*x
 	default:
-		switch {
-		case v.CanInt():
-			v.SetInt(v.Int() + 1)
-		case v.CanUint():
-			v.SetUint(v.Uint() + 1)
-		default:
-			t.Fatalf("a field of type %s is not known to this test", v.Type())
-		}
+		increment(t, v)
+	}
+}
+
+func increment(t *testing.T, v reflect.Value) {
+	t.Helper()
+	switch {
+	case v.CanInt():
+		v.SetInt(v.Int() + 1)
+	case v.CanUint():
+		v.SetUint(v.Uint() + 1)
+	default:
+		t.Fatalf("a field of type %s is not known to this test", v.Type())
 	}
 }
 

@@ -2,5 +2,5 @@ package format
 
 // Keywords returns the words that the parser accepts at the start of a statement, after "until", after "expect", and as an error code.
 func Keywords() (first, afterUntil, afterExpect, errorCodes []string) {
-	return append(keywords(), scopeKeywords...), conditionKeywords(), expectKeywords(), codeNames()
+	return keywords(), conditionKeywords(), expectKeywords(), codeNames()
 }

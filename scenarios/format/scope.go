@@ -13,11 +13,9 @@ import (
 //	under add-remove aligned: expect error last=INVALID_CLUSTER_MIRROR_STATE
 //	unless stop-bump=if-not-above: expect state B/orders-0=STOPPING
 
-var scopeKeywords = []string{"under", "unless"}
-
 // cutScope reads the scope at the start of a line, if any, and returns it with the words of the statement.
 func (p *parser) cutScope(words []string) (scope string, rest []string, err *SyntaxError) {
-	if !slices.Contains(scopeKeywords, words[0]) {
+	if words[0] != "under" && words[0] != "unless" {
 		return "", words, nil
 	}
 	l := &line{p: p, words: words}
