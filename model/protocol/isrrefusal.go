@@ -17,5 +17,6 @@ func (ISRRefusal) decision() Decision {
 			"whose next incarnation has asked to register, because that one may have lost its disk."))
 }
 
-// FencesRefusedISR reports whether INELIGIBLE_REPLICA raises the partition epoch, and applies to a broker that waits to register again (D82).
+// FencesRefusedISR reports whether INELIGIBLE_REPLICA raises the partition epoch, and applies to a broker that waits to register
+// again (D82).
 func (c *Config) FencesRefusedISR() bool { return c.ISRRefusal == RefusalFences }

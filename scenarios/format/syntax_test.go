@@ -276,7 +276,8 @@ func TestMalformedExpectations(t *testing.T) {
 		{"expect log A/t-0=0@1 1@0", `"1@0": offsets must increase and epochs must not decrease`},
 		{"expect epoch A/t-0", `"A/t-0": not a comparison; accepted: TP=N, TP!=N, TP<N, TP<=N, TP>N, TP>=N`},
 		{"expect error 1=READONLY", `"1=READONLY": unknown error code; accepted: ` +
-			"READ_ONLY_TOPIC, NONE, UNKNOWN_TOPIC_OR_PARTITION, UNSUPPORTED_VERSION, NOT_CONTROLLER and 52 more (`mirrorsim help language` lists them)"},
+			"READ_ONLY_TOPIC, NONE, UNKNOWN_TOPIC_OR_PARTITION, UNSUPPORTED_VERSION, NOT_CONTROLLER and 52 more " +
+			"(`mirrorsim help language` lists them)"},
 		{"expect error 2=NONE", `"2=NONE": invalid number; accepted: an integer from 1 to 1`},
 		{"expect error 1/t=NONE", `"1/t=NONE": step 1 has no result for topic t`},
 		{"expect described B/t-0",
