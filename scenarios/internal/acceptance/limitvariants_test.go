@@ -23,6 +23,7 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		"divergence-expires-before-a-retry":        {"cross-check"},
 		"gap-of-an-unmodified-sources-own-cleaner": {"exact-cut"},
 		"own-epoch-returns-while-mirroring":        {"lag-drains"},
+		"divergence-commits-a-stale-batch":         {"electable-complete"},
 		"divergence-hides-a-marker":                {"consumer-progress"},
 		"divergence-of-a-deposed-leader":           {"consumer-progress"},
 		"migration-config-write-held-up":           {"metadata-sync"},

@@ -96,8 +96,9 @@ var limits = []Limit{
 		Title:      "In an unmodified cluster, a follower misses a divergence among deleted records, and keeps their producer state",
 		Harm:       "consumers",
 		Breaks:     &hardenedFromTheStart,
-		properties: []string{"cross-check", "loss-accounted", "consumer-progress"},
-		evidence:   all((*scene).onUnmodifiedCluster, either((*scene).acknowledgesUntruncatedWrite, hangingTransaction)),
+		properties: []string{"cross-check", "loss-accounted", "consumer-progress", "electable-complete"},
+		evidence: all((*scene).onUnmodifiedCluster, either((*scene).acknowledgesUntruncatedWrite, hangingTransaction,
+			all(violates("electable-complete"), (*scene).leaderKeepsUntruncatedWrite))),
 	},
 	{
 		Name:       "migration-follower-starts-above-a-record",

@@ -157,6 +157,8 @@ var otherCausesOfLimits = map[string][]otherCause{
 			without(is(func(write typed.Appended) bool { return !write.Batch.IsData() && write.Batch.ProducerID == 0 }))},
 		{"variants/divergence-of-a-deposed-leader", "consumer-progress", "the deposed leader skips a marker that its successor still has",
 			without(kind(event.StartMoved))},
+		{"variants/divergence-commits-a-stale-batch", "electable-complete", "the follower keeps a batch that its leader has not deleted",
+			without(kind(event.StartMoved))},
 		{"divergence-below-the-log-start", "cross-check", "the leader overlooks the divergence while it still has the offset",
 			func(s *scene) {
 				deletion := s.here.first(kind(event.StartMoved))

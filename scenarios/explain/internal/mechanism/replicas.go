@@ -195,6 +195,13 @@ func (s *scene) acknowledgesUntruncatedWrite() bool {
 	}))
 }
 
+// leaderKeepsUntruncatedWrite: the named batch is one that the leader should have truncated.
+func (s *scene) leaderKeepsUntruncatedWrite() bool {
+	leader := s.here.registeredLeader()
+	kept := s.here.last(by(leader), writesOffset(s.offset()))
+	return kept != nil && appendedInEpoch(s.facts.Epoch)(kept) && s.missesDeletedDivergence(leader, s.offset())
+}
+
 // hangsOnUntruncatedWrite: a blamed broker has a batch of the named transaction that it should have truncated.
 func (s *scene) hangsOnUntruncatedWrite() bool {
 	first := s.facts.Transaction
