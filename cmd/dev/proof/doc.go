@@ -30,5 +30,5 @@
 //	go test ./cmd/dev/proof -short=false -run TestStoredBugsFailBesideUnrelatedCauses
 //
 // None of the 361 stored bugs is hidden by any of the three. Some cannot be tried, because adding the cause changes their schedule so
-// that they do not occur: 36 beside the lost record, and 8 beside the slow broker. checkers/defects/hidden.txt lists them.
+// that they do not occur: 35 beside the lost record, and 8 beside the slow broker. checkers/defects/hidden.txt lists them.
 package main
