@@ -45,6 +45,7 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		"source-without-a-leader-beside-a-failure":             {"reaches-desired", "lag-drains", "isr-heals", "fault-isolation"},
 		"replica-leads-without-a-marker":                       {"client-transactions"},
 		"replica-truncates-a-commit-that-has-expired":          {"loss-accounted"},
+		"replica-keeps-an-open-transaction-to-itself":          {"client-records"},
 		"replica-commits-what-a-group-has-skipped":             {"group-offset"},
 		"replica-commits-what-its-leader-compacted":            {"electable-complete", "client-transactions"},
 		"replica-leads-after-one-that-missed-an-abort":         {"electable-complete", "client-transactions", "promotion-keeps"},
