@@ -78,8 +78,8 @@ var limits = []Limit{
 		Title:      "After an unclean election, the copy of an unmodified source keeps a compaction gap that it has copied",
 		Harm:       "loss",
 		Breaks:     &hardenedFromTheStart,
-		properties: []string{"exact-cut"},
-		evidence:   all(keptGap, (*scene).copiedGapOfUnmodifiedSource),
+		properties: []string{"exact-cut", "mirror-complete"},
+		evidence:   all(either(keptGap, anomaly("unsynced-records")), (*scene).copiedGapOfUnmodifiedSource),
 	},
 	{
 		Name:       "migration-lme-in-own-epoch",

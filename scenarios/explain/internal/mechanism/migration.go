@@ -286,7 +286,7 @@ func (s *scene) keptOwnBatch(elected *event.Event, epoch int32) *event.Event {
 // copiedGapOfUnmodifiedSource: an unmodified source compacted the named batch, and an unclean election has since chosen another of its
 // brokers. The violated cluster has not compacted that batch itself, which it would know of.
 func (s *scene) copiedGapOfUnmodifiedSource() bool {
-	source, compacts := s.on(s.facts.Peer), compactionOf(s.offset())
+	source, compacts := s.on(s.facts.Peer), compactionOf(s.facts.Offset)
 	compaction := source.first(compacts)
 	if !s.clusters[s.facts.Peer].Unmodified || compaction == nil || s.here.has(compacts) {
 		return false

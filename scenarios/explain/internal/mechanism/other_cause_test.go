@@ -54,6 +54,7 @@ const (
 	abortedInput             = "processor-rereads-an-aborted-input"
 	expiredCommit            = "variants/replica-truncates-a-commit-that-has-expired"
 	refilledWithoutMarker    = "variants/replica-spreads-an-open-transaction-by-a-refill"
+	gapInFinalRead           = "../../explain/testdata/gap-shows-in-a-final-read"
 )
 
 var otherCausesOfLimits = map[string][]otherCause{
@@ -139,6 +140,8 @@ var otherCausesOfLimits = map[string][]otherCause{
 			without(kind(event.Compacted))},
 		{"migration-gap-is-not-refilled", "exact-cut", "a clean election brings the batch back",
 			every(func(change *typed.PartitionChanged) { change.Cause = event.CleanElection })},
+		{gapInFinalRead, "mirror-complete", "the copy lacks a record that the source has never compacted",
+			without(kind(event.Compacted))},
 	},
 	"migration-lme-in-own-epoch": {
 		{"migration-lme-in-own-epoch", "reaches-desired", "the alignment is stuck on a mirrored epoch",
