@@ -45,7 +45,9 @@ type segmentImage struct {
 // newImage lays out a simulated replica as Kafka does. roll says whether a further segment begins at a batch.
 func newImage(f *disk.Partition, roll func() bool) *image {
 	m := &image{topic: f.ID.Topic, index: f.ID.Index,
-		epochs: f.Epochs, logStart: none, watermark: f.HighWatermark, recoveryPoint: f.End, cleaned: f.CleanedTo}
+		epochs: f.Epochs, logStart: none, watermark: f.HighWatermark, recoveryPoint: f.End}
+	// A copied gap can rely on records beyond the log's end, which the cleaner's checkpoint never passes.
+	m.cleaned = min(f.CleanedTo, f.End)
 	batches, end := slices.Concat(f.Hidden, f.Batches), f.Start
 	if len(batches) > 0 && batches[0].Base < f.Start {
 		end, m.logStart = batches[0].Base, f.Start
