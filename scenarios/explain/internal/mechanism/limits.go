@@ -13,7 +13,7 @@ type Limit struct {
 	Name       string // of its scenario in scenarios/corpus/limits
 	Title      string
 	Harm       string      // as in format.Finding
-	Breaks     *Assumption // nil if its scenario argues why brokers cannot avoid it
+	Breaks     *Assumption // nil if it occurs within both assumptions; its scenario then says what a fix would cost
 	properties []string
 	evidence   fact
 }
