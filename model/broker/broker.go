@@ -95,7 +95,6 @@ func Boot(spec *Spec) node.Boot {
 		b.mirror.Start(first, env)
 		b.transaction.Start(first)
 		b.verifier.Start(first)
-		b.group.Start(first)
 		out.Arm(node.Timer{Kind: timerHeartbeat}, spec.Settings.BrokerHeartbeat, 0)
 		out.Arm(node.Timer{Kind: timerCheckpoint}, spec.Settings.Checkpoint, 0)
 		return b
@@ -132,6 +131,7 @@ func (b *Broker) Step(in node.Input, out *node.Effects) {
 	default:
 		b.fired(in.Timer, env)
 	}
+	b.holdReads(env)
 	if b.spec.Unmodified {
 		withoutMirroring(out.Sends)
 	}
@@ -220,9 +220,6 @@ func (b *Broker) fired(t node.Timer, env *replica.Env) {
 		}
 	case txn.TimerVerify:
 		b.verifier.TimedOut(t.Partition, t.Peer, env)
-		return
-	case group.TimerValidate:
-		b.group.AbandonValidation(t.Partition, t.Peer, env)
 		return
 	}
 	if r := b.find(t.Partition); r != nil {

@@ -9,7 +9,7 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// heldRequest is a mirror's request that a stale image must not answer (source-lacks=confirm).
+// heldRequest is a request that a stale image must not answer: a mirror's (source-lacks=confirm), or a [replica.HeldRead].
 //
 // A stale image cannot tell a deleted topic from a new one, and may lack a mirror or name a deposed leader. So the request waits for a
 // metadata fetch that was sent after it arrived. The image then has everything that was committed before the request.
@@ -41,6 +41,13 @@ func (b *Broker) holdIfMissing(from id.Node, body wire.Body, p id.Partition, env
 	return b.image.Partition(p) == nil && b.hold(from, body, env)
 }
 
+// holdReads holds the fetches that leaders have put aside in this step.
+func (b *Broker) holdReads(env *replica.Env) {
+	for _, x := range env.HeldReads {
+		b.hold(x.From, x.Request, env)
+	}
+}
+
 // hold holds a request until the image has caught up, and reports whether it did. A broker without an image refuses the request anyway.
 func (b *Broker) hold(from id.Node, body wire.Body, env *replica.Env) bool {
 	if b.spec.Unmodified || b.image.Offset == 0 {
@@ -64,6 +71,10 @@ func (b *Broker) answerHeld(env *replica.Env) {
 			b.answerMetadata(h.from, req, env)
 		case *wire.LastMirroredPositionRequest:
 			b.mirror.LookUp(h.from, req, env)
+		case *wire.FetchRequest:
+			if r := b.find(req.Partition); r != nil {
+				r.ReleaseRead(replica.HeldRead{From: h.from, Request: req}, env)
+			}
 		}
 	}
 	b.held = slices.DeleteFunc(b.held, func(h heldRequest) bool { return h.fetched })

@@ -41,12 +41,8 @@ func (b *Broker) receiveGroup(from id.Node, body wire.Body, env *replica.Env) bo
 	case *wire.OffsetCommitRequest:
 		b.commitOffset(from, m, env)
 	case *wire.TxnOffsetCommitRequest: // it comes on the producer's connection, so it is not ordered with the member's requests
-		if !b.group.HoldTxnCommit(from, m, env) {
-			b.verifyTxnCommit(from, m, env)
-		}
-	case *wire.OffsetForLeaderEpochResponse:
-		if client, req := b.group.Validated(m, env); req != nil {
-			b.verifyTxnCommit(client, req, env)
+		if r := b.groupsOf(m.Group); r == nil || !b.verifier.HoldOffset(from, m, r, env) {
+			b.commitInTransaction(from, m, env)
 		}
 	case *wire.OffsetFetchRequest:
 		if r := b.groupsOf(m.Group); b.group.HoldFetch(from, m, r, env) {
@@ -79,13 +75,6 @@ func (b *Broker) commitOffset(from id.Node, req *wire.OffsetCommitRequest, env *
 	r := b.groupsOf(req.Group)
 	b.group.Commit(from, req, r, env)
 	b.after(r, env)
-}
-
-// verifyTxnCommit has an offset's transaction verified. That is the last wait before the append, so the transaction cannot end in another.
-func (b *Broker) verifyTxnCommit(from id.Node, req *wire.TxnOffsetCommitRequest, env *replica.Env) {
-	if r := b.groupsOf(req.Group); r == nil || !b.verifier.HoldOffset(from, req, r, env) {
-		b.commitInTransaction(from, req, env)
-	}
 }
 
 // commitInTransaction passes an offset whose transaction has been verified to the group coordinator.

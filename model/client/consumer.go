@@ -40,6 +40,7 @@ type reader struct {
 	phase     phase
 	latest    bool    // which end to locate
 	retrying  bool    // back-off: nothing is asked
+	inSession bool    // a read_committed fetch has been answered
 	tries     uint8   // failed requests since the last good answer
 	peer      id.Node // who was asked last
 	position  int64
@@ -158,7 +159,7 @@ func (c *consumer) ask(r *reader, out *node.Effects) {
 	default:
 		out.Send(r.peer, &wire.FetchRequest{Partition: r.metadata.partition, Replica: id.None,
 			CurrentLeaderEpoch: r.metadata.epoch, LastFetchedEpoch: -1, FetchOffset: r.position,
-			MaxWait: c.settings.FetchMaxWait, ReadCommitted: r.committed, Correlation: r.asking})
+			MaxWait: c.settings.FetchMaxWait, ReadCommitted: r.committed, NewSession: r.committed && !r.inSession, Correlation: r.asking})
 	}
 	out.Arm(r.timer(requestTimer), c.settings.RequestTimeout, 0)
 }
@@ -179,6 +180,7 @@ func (c *consumer) answered(correlation uint32, out *node.Effects) *reader {
 // is behind, so the consumer looks for the leader and asks again (KAFKA-9840).
 // It returns the batches that a processor gets, and nil for any other consumer.
 func (c *consumer) fetched(r *reader, f *wire.FetchResponse, out *node.Effects) (polled []*record.Batch) {
+	r.inSession = r.committed
 	deliver := func(b *record.Batch) {
 		if c.transactional {
 			polled, r.processing = append(polled, b), true
@@ -363,7 +365,7 @@ func (c *consumer) AppendState(dst []byte) []byte {
 		dst = r.metadata.appendState(dst)
 		dst = word(dst, uint64(r.position))
 		dst = word(dst, uint64(uint32(r.epoch))<<32|uint64(r.phase)<<24|uint64(r.reset)<<16|uint64(r.peer)<<8|uint64(r.tries))
-		dst = word(dst, uint64(uint32(r.checkedIn))<<32|flags(r.committed, r.latest, r.retrying, r.asking != 0, r.processing))
+		dst = word(dst, uint64(uint32(r.checkedIn))<<32|flags(r.committed, r.latest, r.retrying, r.asking != 0, r.processing, r.inSession))
 		dst = word(dst, uint64(r.saved))
 		dst = word(dst, uint64(r.asked))
 		dst = word(dst, uint64(uint32(r.savedEpoch))<<32|uint64(uint32(r.askedEpoch)))

@@ -15,10 +15,9 @@ import (
 
 // The timers of groups; the broker passes them on. Kinds 28 to 31 are this package's.
 const (
-	TimerLoad     uint8 = iota + 28 // a coordinator is about to replay its partition of __consumer_offsets
-	TimerSweep                      // offsets that are to be removed are still there
-	TimerSession                    // no heartbeat of the member of group Peer has come for session.timeout.ms
-	TimerValidate                   // the leader of Partition has not validated the offset of client Peer
+	TimerLoad    uint8 = iota + 28 // a coordinator is about to replay its partition of __consumer_offsets
+	TimerSweep                     // offsets that are to be removed are still there
+	TimerSession                   // no heartbeat of the member of group Peer has come for session.timeout.ms
 )
 
 // Coordinator is the part of a broker that coordinates the groups which the partitions of __consumer_offsets that it leads
@@ -26,9 +25,6 @@ const (
 type Coordinator struct {
 	node.Heard // of the clients that ask it
 	shards     lifecycle.Shards[*shard]
-
-	validations []validation // oldest first
-	sequence    uint32       // the correlation of the last one
 }
 
 // route finds the shard of a group and whether this broker may answer.
@@ -59,12 +55,7 @@ func (g *group) exists() bool {
 
 // Clone is a deep copy; requests and records are shared.
 func (c *Coordinator) Clone() Coordinator {
-	return Coordinator{
-		Heard:       c.Heard.Clone(),
-		shards:      c.shards.Clone((*shard).clone),
-		validations: slices.Clone(c.validations),
-		sequence:    c.sequence,
-	}
+	return Coordinator{shards: c.shards.Clone((*shard).clone), Heard: c.Heard.Clone()}
 }
 
 // AppendState appends what is not derived from the log: how far each shard has loaded, what members read, who waits to join, and
@@ -79,9 +70,6 @@ func (c *Coordinator) AppendState(dst []byte) []byte {
 			dst = append(dst, byte(w.reply.to))
 			dst = binary.LittleEndian.AppendUint64(dst, uint64(w.end))
 		}
-	}
-	for _, v := range c.validations {
-		dst = v.appendState(dst)
 	}
 	return dst
 }

@@ -7,5 +7,5 @@
 // A group has one member, the client that it is named after, and each join raises the generation. A client that has restarted is a new
 // member. Unless the old one has left, the new one waits until the old one's session has expired.
 // A group without a member is empty, and takes foreign commits. A group's partition is metadata.Image.GroupsOf. Read
-// shard.go first, then coordinator.go, member.go, commit.go, transaction.go (offsets in transactions), lower.go and validate.go.
+// shard.go first, then coordinator.go, member.go, commit.go, transaction.go (offsets in transactions) and lower.go.
 package group

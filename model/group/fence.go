@@ -19,16 +19,6 @@ func (s *shard) compareFence(p id.Partition, createdAt, token int64) int {
 	return 1
 }
 
-// fenceEpoch returns the leader epoch in which the offsets of p were last lowered, or -1. It is the upper half of the fencing token.
-func (s *shard) fenceEpoch(p id.Partition, createdAt int64) int32 {
-	for _, f := range s.fences {
-		if f.Partition == p && f.CreatedAt == createdAt {
-			return int32(f.Offset >> 32)
-		}
-	}
-	return -1
-}
-
 func (s *shard) setFence(r record.GroupRecord) {
 	s.fences = append(slices.DeleteFunc(s.fences, func(f record.GroupRecord) bool { return f.Partition == r.Partition }), r)
 }

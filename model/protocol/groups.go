@@ -69,8 +69,8 @@ func (OffsetReclamp) decision() Decision {
 		option("all-and-fence", "As all, and to the log end at every stop. A sync stays at or below the last stable offset. Each group "+
 			"coordinator stores a token that fences earlier syncs, so a failover waits for all of them. Replicas and mirrors "+
 			"remember where each discarded leader epoch was truncated. A position or a synced offset in such an epoch goes back there. "+
-			"A group coordinator commits an empty batch before it gives a member an offset without an epoch. It refuses a "+
-			"transaction's offset from before the last lowering unless the partition's leader has the record before it."))
+			"A group coordinator commits an empty batch before it gives a member an offset without an epoch. A leader catches up "+
+			"with the metadata log before it returns records to a read_committed consumer at a new position."))
 }
 
 // LowersOffsets is D31 (offset-reclamp; section 9 of the design): whether the group offsets above a cut of the log are lowered

@@ -2,7 +2,8 @@
 // watermark and asks the controller for ISR changes, and the follower that fetches, truncates where it diverges, and
 // appends. Requests and answers enter, effects and completions leave. Read replica.go first, then leader.go, fetch.go,
 // isr.go and follower.go; divergence.go is the rule that followers and mirror fetchers share, realign.go how a replica that
-// was away finds where it diverges, marker.go the append of a transaction's end, state.go clones and encodes.
+// was away finds where it diverges, marker.go the append of a transaction's end, confirm.go when a read waits for current metadata,
+// state.go clones and encodes.
 //
 // As in Kafka, a follower is late if it lacks a record and has not caught up for replica-lag. One that has every record stays in the ISR
 // until a write, a leader change or its fencing. The leader checks twice per replica-lag, and removes all late followers together.

@@ -24,6 +24,9 @@ func (r *Replica) Fetch(from id.Node, req *wire.FetchRequest, env *Env) {
 		f.fetch = order
 	}
 	r.unpark(from, env)
+	if req.NewSession {
+		r.forgetReader(from)
+	}
 	res := r.read(from, req, new(wire.FetchResponse), env)
 	if req.Surplus != nil && res.Code == wire.OK && !res.Diverging {
 		r.restoreSurplus(from, req, res, env)
@@ -33,7 +36,7 @@ func (r *Replica) Fetch(from id.Node, req *wire.FetchRequest, env *Env) {
 		res.HighWatermark = r.Log.HighWatermark() // the fetch itself may have raised it
 	}
 	if r.ready(req, res) || req.MaxWait == 0 {
-		r.answer(from, req, res, env)
+		r.answerOrHold(from, req, res, env)
 		return
 	}
 	r.parked = append(r.parked, parked{from, req})
@@ -48,7 +51,7 @@ func (r *Replica) ofAnother(req *wire.FetchRequest) bool {
 // ParkedTimedOut answers the parked fetch of peer with what there is.
 func (r *Replica) ParkedTimedOut(peer id.Node, env *Env) {
 	if req := r.unpark(peer, env); req != nil {
-		r.answer(peer, req, r.read(peer, req, new(wire.FetchResponse), env), env)
+		r.answerOrHold(peer, req, r.read(peer, req, new(wire.FetchResponse), env), env)
 	}
 }
 
@@ -63,7 +66,7 @@ func (r *Replica) answerParked(env *Env) {
 			continue
 		}
 		env.Out.Cancel(node.Timer{Kind: TimerParked, Partition: r.ID(), Peer: p.from})
-		r.answer(p.from, p.req, res, env)
+		r.answerOrHold(p.from, p.req, res, env)
 	}
 	clear(r.parked[len(kept):])
 	r.parked = kept
@@ -247,6 +250,7 @@ func (r *Replica) follower(n id.Node) *follower {
 // the latest with the current leader epoch. A new leader withholds the latest offset until its high watermark has reached the
 // start of its epoch, because the previous leader may have answered a higher one (KIP-207).
 func (r *Replica) ListOffsets(from id.Node, req *wire.ListOffsetsRequest, env *Env) {
+	r.forgetReader(from)
 	res := &wire.ListOffsetsResponse{Partition: r.ID(), Offset: -1, LeaderEpoch: -1, Correlation: req.Correlation}
 	switch {
 	case r.Role != Leader:
@@ -266,23 +270,12 @@ func (r *Replica) ListOffsets(from id.Node, req *wire.ListOffsetsRequest, env *E
 // OffsetForLeaderEpoch responds with the end of a leader epoch, as Kafka's Partition.lastOffsetForLeaderEpoch does, unless a mirror has
 // discarded that epoch.
 func (r *Replica) OffsetForLeaderEpoch(from id.Node, req *wire.OffsetForLeaderEpochRequest, env *Env) {
+	r.forgetReader(from)
 	res := &wire.OffsetForLeaderEpochResponse{Partition: r.ID(), LeaderEpoch: -1, EndOffset: -1, Correlation: req.Correlation}
 	if res.Code = r.checkLeader(req.CurrentLeaderEpoch); res.Code == wire.OK {
 		if epoch, end, ok := r.Log.EndOffsetForReader(req.LeaderEpoch); ok {
 			res.LeaderEpoch, res.EndOffset = epoch, end
 		}
-		if req.Position != 0 && !r.hasStableRecord(req.Position-1, req.LeaderEpoch) {
-			res.Code = wire.OffsetOutOfRange
-		}
 	}
 	env.Out.Send(from, res)
-}
-
-// hasStableRecord reports whether a read_committed consumer can get past offset here, in a batch of that leader epoch.
-func (r *Replica) hasStableRecord(offset int64, epoch int32) bool {
-	if offset < r.Log.Start() || offset >= r.Log.LastStable() {
-		return false
-	}
-	next := r.Log.Read(offset, r.Log.End(), 1)
-	return len(next) > 0 && next[0].Base <= offset && next[0].LeaderEpoch == epoch
 }

@@ -70,6 +70,7 @@ func (r *Replica) stepDown(env *Env) {
 	r.pending = 0
 	env.Out.Cancel(node.Timer{Kind: TimerAlter, Partition: r.ID()})
 	r.answerParked(env)
+	r.dropReaders(env)
 }
 
 func (r *Replica) lagTimer(n id.Node) node.Timer {

@@ -35,6 +35,9 @@ type Env struct {
 
 	// NeedsISRCheck is set by a leader that has a late follower. The broker must then schedule [Replica.CheckISR].
 	NeedsISRCheck bool
+
+	// HeldReads are the fetches that leaders have held in this step.
+	HeldReads []HeldRead
 }
 
 // The timers of a replica; the broker passes them on. Kinds below 16 are the replica's.
@@ -109,6 +112,7 @@ type Replica struct {
 	awaitsJoiner bool   // a follower outside the ISR holds the high watermark back
 	waiters      []Waiter
 	parked       []parked
+	readers      []reader
 	deletions    []deletion
 
 	// Of a follower.
@@ -298,6 +302,7 @@ func (r *Replica) Clone(files *disk.Partition) *Replica {
 	c.followers = append([]follower(nil), r.followers...)
 	c.waiters = append([]Waiter(nil), r.waiters...)
 	c.parked = append([]parked(nil), r.parked...)
+	c.readers = append([]reader(nil), r.readers...)
 	c.deletions = append([]deletion(nil), r.deletions...)
 	return &c
 }

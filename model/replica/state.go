@@ -3,6 +3,7 @@ package replica
 import (
 	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"mirrorsim/model/id"
 )
@@ -44,6 +45,10 @@ func (r *Replica) AppendState(dst []byte) []byte {
 		word(uint64(p.req.FetchOffset))
 		word(uint64(uint32(p.req.LastFetchedEpoch))<<32 | uint64(uint32(p.req.CurrentLeaderEpoch)))
 	}
+	word(uint64(len(r.readers)))
+	for _, x := range r.readers {
+		word(uint64(x.next)<<16 | uint64(x.client)<<8 | id.Bit64(x.held != nil))
+	}
 	return dst
 }
 
@@ -54,6 +59,9 @@ func (r *Replica) Waits() (list []string) {
 	}
 	if r.pending != 0 {
 		list = append(list, "an ISR change waits for the controller")
+	}
+	if slices.ContainsFunc(r.readers, func(x reader) bool { return x.held != nil }) {
+		list = append(list, "a read_committed fetch waits for the metadata log")
 	}
 	return list
 }

@@ -8,10 +8,6 @@ type OffsetForLeaderEpochRequest struct {
 	CurrentLeaderEpoch int32
 	LeaderEpoch        int32
 	Correlation        uint32
-
-	// Position is not in Kafka, and is 0 from a consumer. A group coordinator gives a transaction's offset. The response is OffsetOutOfRange
-	// unless the record before it is in the log, is stable and has LeaderEpoch (offset-reclamp=all-and-fence).
-	Position int64
 }
 
 // OffsetForLeaderEpochResponse has the largest epoch of the log at or below the requested one, and the offset at which it ends.
@@ -33,11 +29,7 @@ func (*OffsetForLeaderEpochResponse) API() API { return OffsetForLeaderEpoch + 1
 
 // Words of the message; see Body.
 func (b *OffsetForLeaderEpochRequest) Words(dst []uint64) []uint64 {
-	dst = append(dst, uint64(b.Partition.Word()), uint64(b.CurrentLeaderEpoch), uint64(b.LeaderEpoch))
-	if b.Position != 0 {
-		dst = append(dst, uint64(b.Position))
-	}
-	return dst
+	return append(dst, uint64(b.Partition.Word()), uint64(b.CurrentLeaderEpoch), uint64(b.LeaderEpoch))
 }
 
 // Words of the message; see Body.

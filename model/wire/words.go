@@ -26,7 +26,7 @@ func (b *FetchRequest) Words(dst []uint64) []uint64 {
 		}
 	}
 	return append(dst, uint64(b.Partition.Word()), uint64(b.Replica), uint64(b.CurrentLeaderEpoch), uint64(b.LastFetchedEpoch),
-		uint64(b.FetchOffset), uint64(b.LogStart), uint64(b.MaxWait), id.Bit64(b.ReadCommitted),
+		uint64(b.FetchOffset), uint64(b.LogStart), uint64(b.MaxWait), id.Bit64(b.ReadCommitted)|id.Bit64(b.NewSession)<<1,
 		id.Bit64(b.Mirror)|id.Bit64(b.Refill)<<1|id.Bit64(b.HasProducers)<<2,
 		uint64(b.CreatedAt), uint64(b.Cut), uint64(b.BrokerEpoch))
 }

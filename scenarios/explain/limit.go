@@ -127,10 +127,10 @@ func describeLimit(l *mechanism.Limit) Finding {
 	return Finding{Name: l.Name, Title: l.Title, Harm: l.Harm, Limit: true}
 }
 
-// limitClause marks a limit, and names the assumption that it breaks, if any.
+// limitClause marks a limit, and names the assumption that it breaks.
 func limitClause(name string) string {
 	for _, l := range mechanism.Limits() {
-		if l.Name == name && l.Breaks != nil {
+		if l.Name == name {
 			return "a limit of hardened, which assumes that " + l.Breaks.Text
 		}
 	}

@@ -12,8 +12,8 @@ import (
 type Limit struct {
 	Name       string // of its scenario in scenarios/corpus/limits
 	Title      string
-	Harm       string      // as in format.Finding
-	Breaks     *Assumption // nil if it occurs within both assumptions; its scenario then says what a fix would cost
+	Harm       string // as in format.Finding
+	Breaks     *Assumption
 	properties []string
 	evidence   fact
 }
@@ -132,13 +132,6 @@ var limits = []Limit{
 		properties: []string{"loss-accounted"},
 		evidence:   all((*scene).onUnmodifiedCluster, forEachNamedRecord((*scene).compactedForLostSuccessor)),
 	},
-	{
-		Name:       "processor-rereads-an-aborted-input",
-		Title:      "A processor reads a transaction again from a deposed leader, after a failback has aborted it",
-		Harm:       "consumers",
-		properties: []string{"exactly-once"},
-		evidence:   all(shows(symptom.UncommittedRead), (*scene).readsTruncatedCommitFromDeposedLeader),
-	},
 }
 
 // Limits returns the known limits of hardened.
@@ -161,7 +154,7 @@ func LimitBehind(s *format.Scenario, o runner.Options, p runner.Problem) (*Limit
 func (s *scene) limit() *Limit {
 	for i := range limits {
 		l := &limits[i]
-		if slices.Contains(l.properties, s.property) && (l.Breaks == nil || l.Breaks.isBroken(s)) && l.evidence(s) {
+		if slices.Contains(l.properties, s.property) && l.Breaks.isBroken(s) && l.evidence(s) {
 			return l
 		}
 	}

@@ -123,29 +123,3 @@ func (s *scene) stopBlockedByMissedMarker() bool {
 func (s *scene) stopSkipsMissedMarker() bool {
 	return s.here.after(s.here.last(entered(record.Stopping))).has(stopped) && s.leaderMissedMarker()
 }
-
-// readsTruncatedCommitFromDeposedLeader: a leader truncated the COMMIT marker of the named record, and kept the record. The named client
-// then read the record from a deposed leader that still had the marker, in a fetch that ended before it.
-func (s *scene) readsTruncatedCommitFromDeposedLeader() bool {
-	offset := s.facts.Offset
-	write := s.here.last(kind(event.Appended), writesOffset(offset))
-	if write == nil {
-		return false
-	}
-	marker := s.here.after(write).first(endsTransactionOf(typed.AsAppended(write).Batch))
-	if !isMarker(marker, record.Commit) {
-		return false
-	}
-	end := typed.AsAppended(marker).BaseOffset
-	cut := s.here.after(marker).first(truncationOf(end))
-	if cut == nil || truncationOf(offset)(cut) {
-		return false
-	}
-	return s.history.after(cut).has(s.byNamedNode, kind(event.ConsumerRead), func(e *event.Event) bool {
-		read, earlier := typed.AsConsumerRead(e), s.here.before(e)
-		isHere := read.Partition == s.partition && read.Cluster == s.cluster
-		endsInside := read.From <= offset && offset < read.To && read.To <= end
-		hasMarker := !earlier.after(marker).has(by(read.Broker), truncationOf(end))
-		return isHere && endsInside && hasMarker && earlier.registeredLeader() != read.Broker
-	})
-}

@@ -51,7 +51,6 @@ const (
 	lostAbort                = "abort-lost-in-an-unclean-election"
 	rejoinsWithGap           = "follower-rejoins-with-a-gap"
 	promotedAfterMissedAbort = "variants/replica-leads-after-one-that-missed-an-abort"
-	abortedInput             = "processor-rereads-an-aborted-input"
 	expiredCommit            = "variants/replica-truncates-a-commit-that-has-expired"
 	refilledWithoutMarker    = "variants/replica-spreads-an-open-transaction-by-a-refill"
 	gapInFinalRead           = "../../explain/testdata/gap-shows-in-a-final-read"
@@ -125,15 +124,6 @@ var otherCausesOfLimits = map[string][]otherCause{
 					write.Batch.Transactions[0].Partitions = []id.Partition{write.Partition}
 				}
 			})},
-	},
-	abortedInput: {
-		{abortedInput, "exactly-once", "the current leader serves the aborted input",
-			each(func(s *scene, e *event.Event, read *typed.ConsumerRead) {
-				read.Broker = s.here.before(e).registeredLeader()
-			})},
-		{abortedInput, "exactly-once", "the coordinator accepts an offset beyond the truncated marker",
-			every(func(read *typed.ConsumerRead) { read.To += 10 })},
-		{abortedInput, "exactly-once", "the input was never committed", everyMarker(record.Commit, record.Abort)},
 	},
 	"migration-gap-is-not-refilled": {
 		{"migration-gap-is-not-refilled", "exact-cut", "the mirror skips a batch that the source has never compacted",
