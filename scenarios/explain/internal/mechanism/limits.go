@@ -39,7 +39,7 @@ var limits = []Limit{
 			all(shows(symptom.LostCommit), (*scene).truncatesExpiredCommit),
 			all(shows(symptom.StuckLastStableOffset), violates("client-records", "client-transactions"), (*scene).readEndsAtMissedMarker),
 			all(shows(symptom.StuckLastStableOffset), (*scene).leaderLacksMarker),
-			all(shows(symptom.OpenTransaction), (*scene).transactionMissedMarker),
+			all(shows(symptom.OpenTransaction), (*scene).replicaLacksMarker),
 			all(either(anomaly("aborted-read"), anomaly("hanging-transaction"), violates("electable-complete")), (*scene).recordMissedMarker),
 			all(either(violates("electable-complete"), shows(symptom.WithheldRecords)), (*scene).leaderMissedMarkerOfRecord),
 			all(violates("promotion-keeps"), forEachNamedRecord((*scene).committedByMissedAbort))),

@@ -3,6 +3,7 @@ package mechanism
 import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
@@ -31,10 +32,9 @@ func (s *scene) committedByMissedAbort(x logRecord) bool {
 	return s.missedMarker(hasLed, x.offset)
 }
 
-// transactionMissedMarker: a broker has missed the marker of the transaction that the violation names. Others may have refilled its
-// batches from that broker.
-func (s *scene) transactionMissedMarker() bool {
-	return s.missedMarker(kind(event.Appended), s.facts.Transaction)
+// replicaLacksMarker: a named broker has the transaction that the violation names without its marker.
+func (s *scene) replicaLacksMarker() bool {
+	return s.lacksMarker(s.byNamedNode, s.facts.Transaction)
 }
 
 // leaderMissedMarker: the last leader has missed the marker of the transaction that the violation names.
@@ -49,15 +49,32 @@ func (s *scene) leaderLacksMarker() bool {
 	return elected != nil && s.lacksMarker(by(elected.Node), s.facts.Transaction)
 }
 
-// lacksMarker reports whether a selected broker has missed the marker of the transaction at an offset, or has refilled that offset when
-// another broker had missed the marker. A refill brings the batch back without its marker.
+// lacksMarker reports whether a selected broker has missed the marker of the transaction at an offset, or has refilled that offset from a
+// log that lacked the marker by then. A refill brings the batch back without its marker.
 func (s *scene) lacksMarker(broker test, first int64) bool {
 	refillsFirst := is(func(batch typed.Refilled) bool { return batch.BaseOffset <= first && first < batch.End })
-	return s.missedMarker(broker, first) || s.here.has(broker, refillsFirst) && s.missedMarker(kind(event.Appended), first)
+	return s.missedMarker(broker, first) || s.here.has(broker, refillsFirst, func(refill *event.Event) bool {
+		return s.before(refill).upstreamLacksMarker(refill.Node, first)
+	})
+}
+
+// upstreamLacksMarker applies lacksMarker to the logs that a broker may copy: its leader's, or else those of the other clusters' leaders.
+// Its followers do not count, because they must send it no batch without its marker.
+func (s *scene) upstreamLacksMarker(broker id.Node, first int64) bool {
+	if leader := s.here.registeredLeader(); leader != broker {
+		return s.lacksMarker(by(leader), first)
+	}
+	for c := range s.clusters {
+		source := s.at(id.Cluster(c), s.partition)
+		if source.cluster != s.cluster && source.lacksMarker(by(source.here.registeredLeader()), first) {
+			return true
+		}
+	}
+	return false
 }
 
 // missedMarker reports whether a selected broker has appended a transactional batch at offset stable, and then skipped the marker that
-// ended the transaction, which had expired by then.
+// ended the transaction, which had expired by then. A broker that has compacted the batch away no longer needs the marker.
 func (s *scene) missedMarker(broker test, stable int64) bool {
 	partition := s.history.where(func(e *event.Event) bool { return e.Partition == s.partition })
 	return s.here.has(broker, kind(event.Appended), func(e *event.Event) bool {
@@ -72,6 +89,9 @@ func (s *scene) missedMarker(broker test, stable int64) bool {
 		}
 		if kept := own.markerIn(e.Node, open); kept != nil {
 			own = own[:own.search(kept.Index)+1] // a later transaction's marker can be the append that skips
+		}
+		if removed := own.first(compactionOf(open.Base), removesBatch); removed != nil {
+			own = own.before(removed)
 		}
 		// Each cluster that was promoted meanwhile has written a marker of its own.
 		return partition.has(ownWrite, endsTransactionOf(open), func(marker *event.Event) bool {
@@ -104,6 +124,9 @@ func (s *scene) truncatesExpiredCommit() bool {
 
 // expiry selects the compactions that name their offsets. A cleaner that chooses by key never removes a marker.
 var expiry = is(func(batch typed.Compacted) bool { return !batch.ByKey })
+
+// removesBatch selects the compactions that leave nothing of their batch.
+var removesBatch = is(func(batch typed.Compacted) bool { return batch.Batch == nil })
 
 // endsTransactionOf selects the appends of a COMMIT or ABORT marker of b's producer above b.
 func endsTransactionOf(b *record.Batch) test {

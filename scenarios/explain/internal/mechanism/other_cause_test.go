@@ -95,6 +95,14 @@ var otherCausesOfLimits = map[string][]otherCause{
 			without(kind(event.Refilled))},
 		{refilledWithoutMarker, "consumer-progress", "the leader has refilled another batch",
 			every(func(batch *typed.Refilled) { batch.BaseOffset, batch.End = batch.BaseOffset+1, batch.End+1 })},
+		{refilledWithoutMarker, "consumer-progress", "a follower sends its leader the batch without a marker",
+			func(s *scene) {
+				refill := s.here.last(kind(event.Refilled))
+				election := s.here.before(refill).last(kind(event.PartitionChanged))
+				change := typed.AsPartitionChanged(election)
+				change.Leader = refill.Node
+				s.replace(election, change)
+			}},
 		{refilledWithoutMarker, "consumer-progress", "the refill leaves out a marker that exists", without(kind(event.Compacted))},
 	},
 	"initial-state-shared-epoch": {

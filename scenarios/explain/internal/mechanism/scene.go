@@ -55,6 +55,13 @@ func (s *scene) at(c id.Cluster, p id.Partition) *scene {
 	return &other
 }
 
+// before returns the scene with only the history that precedes e.
+func (s *scene) before(e *event.Event) *scene {
+	earlier := *s
+	earlier.history = s.history.before(e)
+	return earlier.at(s.cluster, s.partition)
+}
+
 // sites returns the scene. A record that one cluster accepted may be missing from the final log of another, whose scene then follows.
 func (s *scene) sites() []*scene {
 	if s.property == property.LossAccounted.String() && s.facts.Peer != s.cluster {
