@@ -58,7 +58,7 @@ type Partition struct {
 	StartCheckpoint int64      // the log-start checkpoint
 	Snapshots       []Snapshot // ascending
 	CleanedFrom     int64      // the first offset at which the cleaner has removed something
-	CleanedTo       int64      // up to where what it knew of for that lies; 0 if it has removed nothing
+	CleanedTo       int64      // the end of the records that its gaps rely on, which may be above End; 0 if it has removed nothing
 	SuspectTo       int64      // a gap below it may rely on a record that the log will never have
 	Flipped         []int64    // first offsets of batches of which a bit is not as it was written; appended to or cut
 
