@@ -19,8 +19,8 @@ type heldRequest struct {
 	fetched bool // the metadata fetch in flight was sent after the request arrived
 }
 
-// maxHeld bounds the held requests. The oldest is dropped, and its sender asks again.
-const maxHeld = 1024
+// heldPerReplica bounds the held requests. The oldest is dropped, and its sender asks again.
+const heldPerReplica = 1024
 
 // holdLookup holds an LME lookup that needs current metadata, and reports whether it did.
 //
@@ -53,7 +53,8 @@ func (b *Broker) hold(from id.Node, body wire.Body, env *replica.Env) bool {
 	if b.spec.Unmodified || b.image.Offset == 0 {
 		return false
 	}
-	b.held = append(b.held[max(0, len(b.held)+1-maxHeld):], heldRequest{from: from, body: body})
+	limit := heldPerReplica * max(1, len(b.replicas))
+	b.held = append(b.held[max(0, len(b.held)+1-limit):], heldRequest{from: from, body: body})
 	if len(b.held) == 1 { // later ones wait for the next fetch, because a new fetch discards the response to this one
 		b.fetchMetadata(env.Out)
 	}
