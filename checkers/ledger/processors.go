@@ -29,9 +29,13 @@ func (rs *Records) foldProcessors(e *event.Event) {
 		aboutTopic := e.Kind == event.IntentChanged || e.Kind == event.TopicRemoved
 		for i := range rs.apps {
 			app := &rs.apps[i]
+			if overwrites(e, app) {
+				app.TakeResumption(rs.ledger.Cluster(e.Node), e.Partition)
+			}
 			app.EndStays(func(s processing.Stay) bool {
 				concerned := aboutTopic || e.Partition == s.Partition
-				return s.Overtaken || concerned && (!rs.isLocal(app, s.Cluster, s.Partition) || rs.overwrites(e, app, s))
+				overwritten := overwrites(e, app) && rs.ledger.Cluster(e.Node) == s.Cluster
+				return s.Overtaken || concerned && (!rs.isLocal(app, s.Cluster, s.Partition) || overwritten)
 			})
 		}
 	}
@@ -60,9 +64,14 @@ func (rs *Records) foldProcessor(app *processing.App, e *event.Event) {
 			app.Begin(x.Partition, func() processing.Past { return processing.Past{Inputs: earlier, Processed: true} })
 		}
 	case typed.OffsetFetched:
+		app.TakeResumption(x.Cluster, x.Partition)
 		if rs.isLocal(app, x.Cluster, x.Partition) {
 			app.BeginStay(x.Cluster, x.Partition, x.Offset)
+		} else {
+			app.Resumed(x.Cluster, x.Partition, x.Offset)
 		}
+	case typed.ConsumerRead:
+		rs.beginStayAtRead(app, x)
 	case typed.ConsumerMoved:
 		if x.Position >= 0 {
 			app.Begin(x.Partition, func() processing.Past { return pastOf(l.addPart(x.Partition), x.Position) })
@@ -90,6 +99,15 @@ func (rs *Records) foldProcessor(app *processing.App, e *event.Event) {
 	}
 }
 
+// beginStayAtRead begins the stay of an application that fetched its offset while a mirror ran, and first reads after the stop.
+func (rs *Records) beginStayAtRead(app *processing.App, read typed.ConsumerRead) {
+	offset, ok := app.TakeResumption(read.Cluster, read.Partition)
+	if ok && (offset < 0 || offset == read.From) && rs.isLocal(app, read.Cluster, read.Partition) {
+		app.BeginStay(read.Cluster, read.Partition, offset)
+		app.Moved(read.Cluster, read.Partition, read.From, rs.ledger.addPart(read.Partition).In[read.Cluster].highestStart)
+	}
+}
+
 // pastOf returns the records that pt has had below an offset so far.
 func pastOf(pt *Part, offset int64) (past processing.Past) {
 	for _, w := range pt.book.Below(offset) {
@@ -111,13 +129,13 @@ func supersededIn(pt *Part, read typed.ConsumerRead, received []*record.Batch) (
 	return keys
 }
 
-// overwrites reports whether in e somebody other than the application stores its offset of the stay's partition.
-func (rs *Records) overwrites(e *event.Event, app *processing.App, s processing.Stay) bool {
-	if e.Kind != event.OffsetStored || rs.ledger.Cluster(e.Node) != s.Cluster {
+// overwrites reports whether in e somebody other than the application stores its offset of e's partition.
+func overwrites(e *event.Event, app *processing.App) bool {
+	if e.Kind != event.OffsetStored {
 		return false
 	}
 	stored := typed.AsOffsetStored(e)
-	return stored.Group == app.Client && stored.Partition == s.Partition && (stored.Origin != record.CommitMember || stored.Tombstone)
+	return stored.Group == app.Client && (stored.Origin != record.CommitMember || stored.Tombstone)
 }
 
 // PartsOfProcessor returns the input p and the partitions of its output topics that cluster c has. ok is false if c lacks one of these

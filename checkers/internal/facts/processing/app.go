@@ -18,6 +18,8 @@ type App struct {
 	batches []resultBatch // oldest first
 	stays   []Stay
 	commits int // how many it has begun
+
+	resumptions []resumption
 }
 
 // input is a partition that the application reads.
@@ -219,6 +221,7 @@ func (a *App) Ended(c id.Cluster, code wire.Code) {
 func (a *App) Clone() App {
 	c := *a
 	c.inputs, c.batches, c.stays = slices.Clone(a.inputs), slices.Clone(a.batches), slices.Clone(a.stays)
+	c.resumptions = slices.Clone(a.resumptions)
 	return c
 }
 
@@ -229,7 +232,7 @@ func (a *App) AppendState(dst []byte) []byte {
 			dst = binary.AppendVarint(dst, word)
 		}
 	}
-	add(int64(a.Client), int64(a.commits), int64(len(a.inputs)), int64(len(a.batches)), int64(len(a.stays)))
+	add(int64(a.Client), int64(a.commits), int64(len(a.inputs)), int64(len(a.batches)), int64(len(a.stays)), int64(len(a.resumptions)))
 	for _, in := range a.inputs {
 		add(int64(in.partition.Word()), int64(in.cluster), int64(len(in.past.Inputs)), int64(len(in.readPast)))
 		for _, k := range slices.Concat(in.past.Inputs, in.readPast) {
@@ -246,6 +249,9 @@ func (a *App) AppendState(dst []byte) []byte {
 	}
 	for _, s := range a.stays {
 		add(int64(s.Cluster), int64(s.Partition.Word()), int64(id.Bit(s.Over)), int64(id.Bit(s.Overtaken)), s.from, s.to, int64(s.firstBatch))
+	}
+	for _, r := range a.resumptions {
+		add(int64(r.cluster), int64(r.partition.Word()), r.offset)
 	}
 	return dst
 }

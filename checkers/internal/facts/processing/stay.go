@@ -9,7 +9,7 @@ import (
 
 // Stay is a period in which the application processes one partition on one cluster, and nothing from outside interferes: no mirror
 // writes its topics there, nobody else changes its committed offset, and its position stays in the log. It begins when the application
-// fetches that offset.
+// fetches that offset, or at its first read from there if a mirror has stopped in between.
 type Stay struct {
 	Cluster   id.Cluster
 	Partition id.Partition
