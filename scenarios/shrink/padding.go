@@ -74,7 +74,8 @@ func (k *shrinker) stepTimes() []id.Duration {
 	note := func(v runner.View, note runner.Note) {
 		switch n := note.(type) {
 		case runner.StepBegun:
-			if times[n.Number-1] == never { // the steps of a repeat share its number
+			// The steps of a repeat share its number, and those of a lasting outage can go beyond the scenario's.
+			if n.Number <= len(k.best.Steps) && times[n.Number-1] == never {
 				times[n.Number-1] = v.World().Now()
 			}
 		case runner.StepsOver:

@@ -1,10 +1,13 @@
 package shrink
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
+	"mirrorsim/faults"
 	"mirrorsim/scenarios/internal/testcase"
+	"mirrorsim/scenarios/runner"
 )
 
 // Each scenario fails in the first metadata sync. Its steps other than acl only keep the run going until then.
@@ -40,5 +43,35 @@ mirror k from A to B
 				t.Errorf("want one plain mirror, the ACL and a wait:\n%s", small.AppendText(nil))
 			}
 		})
+	}
+}
+
+// A candidate can meet a lasting outage that fails. The run then ends with the outage's steps, which the scenario does not have.
+func TestStepsOfAnOutageGetNoTime(t *testing.T) {
+	s, err := testcase.Parse("outage", fmt.Appendf(nil, `scenario outage
+protocol hardened
+set source-leader=cached
+cluster A brokers=3
+cluster B brokers=3
+topic t on A partitions=1 replicas=3 assign=a0,a1,a2
+topic t on B partitions=1 replicas=3 assign=b0,b1,b2 id-of=A
+client p producer on A
+client q producer on B
+mirror m from A to B
+start t in m
+wait 5s
+wait 1s
+choose outage %d #2=%d
+`, faults.OutageAtStep, faults.LastingKinds+faults.LastingLostController+1))
+	if err != nil {
+		t.Fatal(err)
+	}
+	design, err := runner.Choose(s, "", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	k := &shrinker{ctx: t.Context(), options: ShrinkOptions{Design: design}, most: 1, kept: kept{best: s}}
+	if times := k.stepTimes(); len(times) != len(s.Steps)+1 || !slices.IsSorted(times) {
+		t.Errorf("the times of %d steps and the end are %v", len(s.Steps), times)
 	}
 }
