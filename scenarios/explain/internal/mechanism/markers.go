@@ -52,21 +52,37 @@ func (s *scene) leaderLacksMarker() bool {
 // lacksMarker reports whether a selected broker has missed the marker of the transaction at an offset, or has refilled that offset from a
 // log that lacked the marker by then. A refill brings the batch back without its marker.
 func (s *scene) lacksMarker(broker test, first int64) bool {
-	refillsFirst := is(func(batch typed.Refilled) bool { return batch.BaseOffset <= first && first < batch.End })
-	return s.missedMarker(broker, first) || s.here.has(broker, refillsFirst, func(refill *event.Event) bool {
-		return s.before(refill).upstreamLacksMarker(refill.Node, first)
+	return s.missedMarker(broker, first) || s.here.has(broker, refillOf(first), func(refill *event.Event) bool {
+		return s.copiesFrom(refill, func(then *scene, leader id.Node) bool { return then.lacksMarker(by(leader), first) })
 	})
 }
 
-// upstreamLacksMarker applies lacksMarker to the logs that a broker may copy: its leader's, or else those of the other clusters' leaders.
-// Its followers do not count, because they must send it no batch without its marker.
-func (s *scene) upstreamLacksMarker(broker id.Node, first int64) bool {
-	if leader := s.here.registeredLeader(); leader != broker {
-		return s.lacksMarker(by(leader), first)
+// hasStrayBatch reports whether a broker has the batch at an offset by a refill, although no log that it may copy had a proper one.
+func (s *scene) hasStrayBatch(broker id.Node, offset int64) bool {
+	last := s.lastChangeOfBatch(broker, offset)
+	return last != nil && last.Kind == event.Refilled && !s.copiesFrom(last, func(then *scene, leader id.Node) bool {
+		change := then.lastChangeOfBatch(leader, offset)
+		return change != nil && change.Kind != event.Compacted && !then.hasStrayBatch(leader, offset)
+	})
+}
+
+// lastChangeOfBatch returns the last event in which a broker appended, refilled or compacted away the batch at an offset, or nil.
+func (s *scene) lastChangeOfBatch(broker id.Node, offset int64) *event.Event {
+	return s.here.last(by(broker), func(e *event.Event) bool {
+		return writesOffset(offset)(e) || refillOf(offset)(e) || compactionOf(offset)(e) && removesBatch(e)
+	})
+}
+
+// copiesFrom reports whether a refill can have come from a leader that matches at that time. A follower refills from its own leader, and
+// a leader from another cluster's. Its followers do not count, because they must send it no batch without its marker.
+func (s *scene) copiesFrom(refill *event.Event, matches func(then *scene, leader id.Node) bool) bool {
+	then := s.before(refill)
+	if leader := then.here.registeredLeader(); leader != refill.Node {
+		return matches(then, leader)
 	}
 	for c := range s.clusters {
-		source := s.at(id.Cluster(c), s.partition)
-		if source.cluster != s.cluster && source.lacksMarker(by(source.here.registeredLeader()), first) {
+		source := then.at(id.Cluster(c), s.partition)
+		if source.cluster != s.cluster && matches(source, source.here.registeredLeader()) {
 			return true
 		}
 	}
@@ -74,7 +90,7 @@ func (s *scene) upstreamLacksMarker(broker id.Node, first int64) bool {
 }
 
 // missedMarker reports whether a selected broker has appended a transactional batch at offset stable, and then skipped the marker that
-// ended the transaction, which had expired by then. A broker that has compacted the batch away no longer needs the marker.
+// ended the transaction, which had expired by then. A stray batch would keep the transaction open anyway, so it does not count.
 func (s *scene) missedMarker(broker test, stable int64) bool {
 	partition := s.history.where(func(e *event.Event) bool { return e.Partition == s.partition })
 	return s.here.has(broker, kind(event.Appended), func(e *event.Event) bool {
@@ -90,15 +106,13 @@ func (s *scene) missedMarker(broker test, stable int64) bool {
 		if kept := own.markerIn(e.Node, open); kept != nil {
 			own = own[:own.search(kept.Index)+1] // a later transaction's marker can be the append that skips
 		}
-		if removed := own.first(compactionOf(open.Base), removesBatch); removed != nil {
-			own = own.before(removed)
-		}
 		// Each cluster that was promoted meanwhile has written a marker of its own.
 		return partition.has(ownWrite, endsTransactionOf(open), func(marker *event.Event) bool {
 			offset := typed.AsAppended(marker).BaseOffset
 			return own.has(kind(event.Appended), func(skip *event.Event) bool {
 				skips := s.here.before(skip).logEnd(e.Node) <= offset && offset < typed.AsAppended(skip).BaseOffset
-				return skips && partition.after(marker).before(skip).has(compactionOf(offset), expiry)
+				return skips && partition.after(marker).before(skip).has(compactionOf(offset), expiry) &&
+					!s.before(skip).hasStrayBatch(e.Node, open.Base)
 			})
 		})
 	})
@@ -124,6 +138,11 @@ func (s *scene) truncatesExpiredCommit() bool {
 
 // expiry selects the compactions that name their offsets. A cleaner that chooses by key never removes a marker.
 var expiry = is(func(batch typed.Compacted) bool { return !batch.ByKey })
+
+// refillOf selects the refills of the batch that includes the offset.
+func refillOf(offset int64) test {
+	return is(func(batch typed.Refilled) bool { return batch.BaseOffset <= offset && offset < batch.End })
+}
 
 // removesBatch selects the compactions that leave nothing of their batch.
 var removesBatch = is(func(batch typed.Compacted) bool { return batch.Batch == nil })

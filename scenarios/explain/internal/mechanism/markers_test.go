@@ -1,0 +1,39 @@
+package mechanism
+
+import (
+	"testing"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+)
+
+// A broker's producer state keeps a transaction open after its batch has been compacted away. A refill from the source changes nothing
+// either. Only a batch that the source no longer had shows another bug.
+func TestMissedMarkerOfACompactedBatch(t *testing.T) {
+	s := sceneIn(t, "../../../corpus/limits/variants/replica-misses-an-abort-before-a-commit.scn", "", "client-transactions")
+	copied := s.here.first(appended(event.FromMirror))
+	batch := typed.AsAppended(copied).Batch
+	spare := s.history.after(copied).where(by(copied.Node), func(e *event.Event) bool { return e.Kind.Group() == event.MirrorEvents })
+	sourceCompacts := s.history.first(compactionOf(batch.Base))
+	compaction := typed.Compacted{Partition: s.partition, BaseOffset: batch.Base, End: batch.Last + 1, ByKey: true}
+	refill := typed.Refilled{Partition: s.partition, Batch: batch, BaseOffset: batch.Base, End: batch.Last + 1}
+	for _, c := range []struct {
+		name     string
+		refillAt *event.Event
+		isLimit  bool
+	}{
+		{"no refill", nil, true},
+		{"the source has the batch", spare.before(sourceCompacts).last(), true},
+		{"the source has compacted it", spare.after(sourceCompacts).first(), false},
+	} {
+		changed := s.after(func(s *scene) {
+			s.replace(spare.first(), compaction)
+			if c.refillAt != nil {
+				s.replace(c.refillAt, refill)
+			}
+		})
+		if got := changed.limit() != nil; got != c.isLimit {
+			t.Errorf("%s: taken for a limit: %v, want %v", c.name, got, c.isLimit)
+		}
+	}
+}
