@@ -58,11 +58,17 @@ func (s *scene) lacksMarker(broker test, first int64) bool {
 }
 
 // hasStrayBatch reports whether a broker has the batch at an offset by a refill, although no log that it may copy had a proper one.
+// A refill is read before it is merged, so that log may have compacted the batch since the broker last truncated or changed leaders.
 func (s *scene) hasStrayBatch(broker id.Node, offset int64) bool {
 	last := s.lastChangeOfBatch(broker, offset)
-	return last != nil && last.Kind == event.Refilled && !s.copiesFrom(last, func(then *scene, leader id.Node) bool {
+	if last == nil || last.Kind != event.Refilled {
+		return false
+	}
+	began := s.here.before(last).last(by(broker), kind(event.Truncated, event.BecameFollower))
+	return !s.copiesFrom(last, func(then *scene, leader id.Node) bool {
 		change := then.lastChangeOfBatch(leader, offset)
-		return change != nil && change.Kind != event.Compacted && !then.hasStrayBatch(leader, offset)
+		had := change != nil && (change.Kind != event.Compacted || began != nil && change.Index > began.Index)
+		return had && !then.hasStrayBatch(leader, offset)
 	})
 }
 

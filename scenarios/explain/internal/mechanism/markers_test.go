@@ -15,19 +15,25 @@ func TestMissedMarkerOfACompactedBatch(t *testing.T) {
 	batch := typed.AsAppended(copied).Batch
 	spare := s.history.after(copied).where(by(copied.Node), func(e *event.Event) bool { return e.Kind.Group() == event.MirrorEvents })
 	sourceCompacts := s.history.first(compactionOf(batch.Base))
+	late := spare.after(sourceCompacts)
 	compaction := typed.Compacted{Partition: s.partition, BaseOffset: batch.Base, End: batch.Last + 1, ByKey: true}
 	refill := typed.Refilled{Partition: s.partition, Batch: batch, BaseOffset: batch.Base, End: batch.Last + 1}
 	for _, c := range []struct {
 		name     string
+		cutAt    *event.Event // a truncation, after which the broker reads its source again
 		refillAt *event.Event
 		isLimit  bool
 	}{
-		{"no refill", nil, true},
-		{"the source has the batch", spare.before(sourceCompacts).last(), true},
-		{"the source has compacted it", spare.after(sourceCompacts).first(), false},
+		{"no refill", nil, nil, true},
+		{"the source has the batch", nil, spare.before(sourceCompacts).last(), true},
+		{"the source may have compacted it after the read", nil, &late[1], true},
+		{"the source has compacted it before the read", &late[0], &late[1], false},
 	} {
 		changed := s.after(func(s *scene) {
 			s.replace(spare.first(), compaction)
+			if c.cutAt != nil {
+				s.replace(c.cutAt, typed.Truncated{Partition: s.partition, LogEnd: batch.Last + 1, LogEndBefore: batch.Last + 1})
+			}
 			if c.refillAt != nil {
 				s.replace(c.refillAt, refill)
 			}
