@@ -122,6 +122,8 @@ func (c *CrossCheck) lead(p *partition, r *replica, e *event.Event) {
 			c.lose(p, o.from(common)...)
 		}
 		c.fork(r, common, e.Index)
+	}
+	if forks || !deposed && r.end < o.loaded { // the branch's first leader may have loaded batches that were never committed
 		c.reloadEntries(r, e.Index)
 	}
 	r.leads.trim(r.start)
