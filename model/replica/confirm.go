@@ -8,8 +8,8 @@ import (
 )
 
 // A mirror's truncation can replace a transaction's marker and keep its records, so a deposed leader can have the opposite outcome at the
-// same offsets and leader epochs. A group member that has rejoined after the truncation must not read there, and no offset shows that it did.
-// So a leader catches up with the metadata log before it returns records to a read_committed consumer at a new position
+// same offsets and leader epochs. A group member that has rejoined after the truncation must not read there, and no offset shows that it
+// did. So a leader catches up with the metadata log before it returns records to a read_committed consumer at a new position
 // (offset-reclamp=all-and-fence).
 //
 // A fetch that continues the last response needs no confirmation. Its consumer took its position before any truncation that this leader
