@@ -34,5 +34,5 @@
 //   - alignment-truncation=lme, below-source-start=drop, config-sync=before-mirroring and source-lacks=keep-log
 //   - cancelled-start=abort-transactions, coordinator-read=committed and source-epoch=per-fetcher
 //   - offset-reclamp=all, producer-ids=keep-and-reset and reset-scope=producers-and-transactions
-//   - follower-restart=no-overlap and isr-refusal=kafka
+//   - follower-restart=no-overlap, isr-refusal=kafka and marker-rerun=keep-first
 package main

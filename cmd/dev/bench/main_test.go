@@ -42,7 +42,7 @@ func TestAViolationCountsOnlyIfTheControlPasses(t *testing.T) {
 // tooRareToSearch lists the decisions in which the harm of first's choice is too rare for 2,000 seeds. doc.go names them.
 var tooRareToSearch = []string{
 	"alignment-truncation", "below-source-start", "cancelled-start", "config-sync", "coordinator-read", "follower-restart",
-	"isr-refusal", "offset-reclamp", "producer-ids", "reset-scope", "source-epoch", "source-lacks",
+	"isr-refusal", "marker-rerun", "offset-reclamp", "producer-ids", "reset-scope", "source-epoch", "source-lacks",
 }
 
 func TestDocsNameTheChoicesThatAreTooRareToSearch(t *testing.T) {
