@@ -2,14 +2,17 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"time"
 
 	"mirrorsim/cmd/dev/overlay"
+	"mirrorsim/scenarios/sweep"
 )
 
 // search is a way to look for a defect.
@@ -21,8 +24,8 @@ const (
 	byFuzzer search = "fuzz"
 )
 
-// blockSeeds is the number of seeds per sweep. Those of a sweep that fails are then run one by one.
-const blockSeeds = 200
+// blockSeeds is the number of seeds per sweep. It is small because most defects show in the first few seeds.
+const blockSeeds = 50
 
 // testAttempts bounds the restarts of rapid or the fuzzer after a failure that the defect did not cause.
 const testAttempts = 3
@@ -39,16 +42,35 @@ func (s *scorer) sweepSuspects(d *defect, yield func(suspect) bool) {
 	var spent time.Duration
 	for from, end := s.start, s.start+s.count; from < end; from += blockSeeds {
 		n := min(blockSeeds, end-from)
-		_, status, cpu := s.simulate(d.name, s.timeout*time.Duration(1+n/50), "sweep", "--no-shrink", "--jobs=1", "--faults=swarm",
-			fmt.Sprint("--seed-start=", from), fmt.Sprint("--count=", n))
-		for i := uint64(0); i < n && status != 0 && status != 4; i++ { // 4: too few seeds for its coverage
-			source := []string{"--faults=swarm", fmt.Sprint("--seed=", from+i)}
-			if by := s.caused(d, source); by != "" && !yield(suspect{source, by, spent + cpu*time.Duration(i+1)/time.Duration(n)}) {
+		failed, cpu := s.sweepBlock(d, from, n)
+		for _, seed := range failed {
+			source := []string{"--faults=swarm", fmt.Sprint("--seed=", seed)}
+			if by := s.caused(d, source); by != "" && !yield(suspect{source, by, spent + cpu*time.Duration(seed-from+1)/time.Duration(n)}) {
 				return
 			}
 		}
 		spent += cpu
 	}
+}
+
+// sweepBlock sweeps n seeds with a defect, and returns those that may have failed, in order. After a panic or a hang, that is all of them.
+func (s *scorer) sweepBlock(d *defect, from, n uint64) (seeds []uint64, cpu time.Duration) {
+	out, status, cpu := s.simulate(d.name, s.timeout*time.Duration(1+n/50), "sweep", "--json", "--no-shrink", "--jobs=1", "--faults=swarm",
+		fmt.Sprint("--seed-start=", from), fmt.Sprint("--count=", n))
+	var report sweep.SweepReport
+	switch {
+	case status == 0 || status == 4: // 4: too few seeds for its coverage
+	case status == 1 && json.Unmarshal(out, &report) == nil:
+		for _, group := range report.Failures {
+			seeds = append(seeds, group.Seeds...)
+		}
+	default:
+		for i := range n {
+			seeds = append(seeds, from+i)
+		}
+	}
+	slices.Sort(seeds)
+	return seeds, cpu
 }
 
 // buildTests builds the property test and the fuzz target with the defects, instrumented as by make fuzz-hardened.
