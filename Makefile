@@ -100,7 +100,7 @@ test: ## run the quick tests, as a plain go test ./... does
 test-long: ## run every test, including the slow suites (some need Chromium, or Java 17 and Maven)
 	go test -short=false -timeout 60m ./...
 
-test-rest: ## run what test-long adds to test: the long tests, and the larger size of those that have two
+test-rest: ## run what test-long adds to test, except the tests that are marked //test:slow
 	tests=$$(go run ./cmd/dev/picktests long) && go test -short=false -timeout 60m $$tests
 
 generate: ## rewrite the generated pages, golden files and the simulation version

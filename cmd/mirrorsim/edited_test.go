@@ -27,6 +27,8 @@ var (
 const patience = 120 * time.Millisecond
 
 // A runbook with a forgotten, repeated or misplaced line is ordinary input, so every command must answer it.
+//
+//test:slow
 func TestEditedRunbooks(t *testing.T) {
 	examples, err := filepath.Glob("../../docs/examples/runbooks/*.scn")
 	if err != nil || len(examples) == 0 {

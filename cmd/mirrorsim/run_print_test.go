@@ -66,6 +66,7 @@ func TestDetailFlags(t *testing.T) {
 	}
 }
 
+//test:slow
 func TestFailuresFitOneScreen(t *testing.T) {
 	sweeps(t)
 	t.Setenv("TMPDIR", t.TempDir())

@@ -107,6 +107,7 @@ func TestSweepCountsExercisedRuns(t *testing.T) {
 	}
 }
 
+//test:slow
 func TestCatalogueVerifiesStrictly(t *testing.T) {
 	seeds := "100"
 	if testing.Short() {

@@ -129,6 +129,7 @@ func requireSameResult(t *testing.T, scrambled string, args ...string) string {
 	return want
 }
 
+//test:slow
 func TestNoVerdictDependsOnTheWording(t *testing.T) {
 	sweeps(t)
 	scrambled := buildScrambled(t)

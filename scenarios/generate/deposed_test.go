@@ -14,6 +14,8 @@ import (
 )
 
 // Other faults get about one LME write in a thousand rejected, which hardly tests how a leader handles that.
+//
+//test:slow
 func TestSwarmGetsLMEWritesRejected(t *testing.T) {
 	testenv.Long(t)
 	for _, revision := range []string{"hardened", "add-remove"} {

@@ -13,6 +13,8 @@ import (
 
 // The checkers see a hosted leader only through the host's events. If one comes at the wrong time, a check can stop applying, and every
 // run still passes.
+//
+//test:slow
 func TestEachPropertyIsExercisedUnderBothLeaders(t *testing.T) {
 	testenv.Long(t)
 	const seeds = 600

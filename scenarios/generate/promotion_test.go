@@ -60,6 +60,8 @@ func runHastyFailback(t *testing.T, seed uint64, config protocol.Config) (r *run
 
 // hardened violates nothing, and has nothing excused, in failbacks of compacted topics that are promoted during their alignment. Some
 // of the same failbacks lose records if the gaps are refilled by truncating.
+//
+//test:slow
 func TestPromotionDuringAlignment(t *testing.T) {
 	failbacks := 1000
 	if testing.Short() {

@@ -13,6 +13,7 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
+//test:slow
 func TestSwarmReachesTheSituationsOfClientsAndOfTheISR(t *testing.T) {
 	testenv.Long(t)
 	const seeds = 400

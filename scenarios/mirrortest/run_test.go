@@ -203,6 +203,7 @@ func TestBadInput(t *testing.T) {
 	}
 }
 
+//test:slow
 func TestRapidShrinksToFewSteps(t *testing.T) {
 	testenv.Long(t)
 	for seed := 2; seed <= 4; seed++ {

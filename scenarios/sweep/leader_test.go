@@ -53,6 +53,7 @@ func mustSweep(t *testing.T, o SweepOptions) *SweepReport {
 	return r
 }
 
+//test:slow
 func TestTheReferenceLeaderPassesASwarmSweep(t *testing.T) {
 	t.Parallel()
 	o := SweepOptions{Count: 20, Level: faults.Swarm, Designs: ledBy(t, "reference", leader.NewReference)}

@@ -26,6 +26,7 @@ func store(t *testing.T, file string, r *SweepReport) string {
 	return file
 }
 
+//test:slow
 func TestMergedEqualsOneProcess(t *testing.T) {
 	testenv.Long(t)
 	two := []*runner.Design{{Revision: "aligned"}, designOf(t, "marker=none")}

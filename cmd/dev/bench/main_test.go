@@ -54,6 +54,7 @@ func TestDocsNameTheChoicesThatAreTooRareToSearch(t *testing.T) {
 	}
 }
 
+//test:slow
 func TestSearchDetectsEveryChoiceThatHardenedChanges(t *testing.T) {
 	if testing.Short() {
 		t.Skip("thousands of runs")

@@ -12,6 +12,8 @@ import (
 )
 
 // The tests of model/kip1279 specify its rules without the simulator: they kill every mutant that EQUIVALENT.txt does not explain.
+//
+//test:slow
 func TestRulesKillTheirOwnMutants(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it runs the package's tests once per mutant")

@@ -40,6 +40,8 @@ func TestSuites(t *testing.T) {
 		{"fuzz target and example", "long", "func FuzzX() { rapid.MakeFuzz() }; func Example() { env.Long() }", "Example|FuzzX"},
 		{"TestMain", "long", "func TestMain() { env.Long() }", "TestQuick"},
 		{"init", "long", "func init() { env.Long() }", "TestQuick"},
+		{"slow test", "long", long + "//test:slow\nfunc TestY() { env.Long() }", "TestX"},
+		{"slow test with a race mark", "race", "//test:slow\n//test:race\n" + long, "TestX"},
 		{"mark", "race", long + "// A comment.\n//\n//test:race\nfunc TestY() {}", "TestY"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -59,6 +61,7 @@ func TestMistakesAreRefused(t *testing.T) {
 		{"syntax error", "long", "func {", "a/a_test.go:2:"},
 		{"misspelled mark", "race", "//test:rcae\n" + long, badMark},
 		{"mark with a space", "race", "// test:race\n" + long, badMark},
+		{"slow mark with a space", "long", "// test:slow\n" + long, badMark},
 		{"detached mark", "race", "//test:race\n\n" + long, badMark},
 		{"mark on a helper", "race", "//test:race\nfunc helper() {}", badMark},
 	} {

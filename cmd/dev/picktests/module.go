@@ -11,15 +11,20 @@ import (
 	"strings"
 )
 
+const modulePath = "mirrorsim"
+
+// mark is a line in the doc comment of a test.
+type mark string
+
 const (
-	modulePath = "mirrorsim"
-	raceMark   = "//test:race"
+	raceMark mark = "//test:race"
+	slowMark mark = "//test:slow"
 )
 
 var (
 	testName = regexp.MustCompile(`^(Test|Fuzz|Example)`)
-	// likeAMark also matches a misspelled mark, which would otherwise drop its test from the suite unnoticed.
-	likeAMark = regexp.MustCompile(`^//test:|^// +test: *race`)
+	// likeAMark also matches a misspelled mark, which would otherwise be ignored.
+	likeAMark = regexp.MustCompile(`^//test:|^// +test: *(race|slow)`)
 )
 
 // symbol is a package-level name. A package shares its symbols with its external tests, and a method is a part of its type.
@@ -31,12 +36,12 @@ type symbol struct {
 // module is what the suites need to know about the source. It ignores build constraints.
 type module struct {
 	tests  []symbol
-	marked []symbol            // the tests that have raceMark
+	marked map[mark][]symbol   // the tests that have each mark
 	users  map[symbol][]symbol // the declarations that mention each symbol
 }
 
 func readModule(root fs.FS) (*module, error) {
-	m := &module{users: map[symbol][]symbol{}}
+	m := &module{marked: map[mark][]symbol{}, users: map[symbol][]symbol{}}
 	return m, walkSources(root, m.addFile)
 }
 
@@ -89,10 +94,11 @@ func (m *module) addFile(name string, text []byte) error {
 	}
 	for _, group := range file.Comments {
 		for _, comment := range group.List {
-			if test, ok := testOfDoc[group]; ok && comment.Text == raceMark {
-				m.marked = append(m.marked, test)
+			line := mark(comment.Text)
+			if test, ok := testOfDoc[group]; ok && (line == raceMark || line == slowMark) {
+				m.marked[line] = append(m.marked[line], test)
 			} else if likeAMark.MatchString(comment.Text) {
-				return fmt.Errorf("%s: want exactly %s, in the doc comment of a test", positions.Position(comment.Pos()), raceMark)
+				return fmt.Errorf("%s: want exactly %s or %s, in the doc comment of a test", positions.Position(comment.Pos()), raceMark, slowMark)
 			}
 		}
 	}

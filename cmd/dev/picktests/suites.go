@@ -4,7 +4,8 @@ import "slices"
 
 const rapidPackage = "pgregory.net/rapid"
 
-// longTests returns the tests that -short can change. If it can change the setup of a package, that is every test of the package.
+// longTests returns the tests that -short can change, without the slow ones. If -short can change the setup of a package, it can change
+// every test of the package.
 func longTests(m *module) []symbol {
 	sized := map[symbol]bool{}
 	var spread func(symbol)
@@ -25,8 +26,9 @@ func longTests(m *module) []symbol {
 	spread(symbol{rapidPackage, "MakeFuzz"})
 
 	return slices.DeleteFunc(slices.Clone(m.tests), func(test symbol) bool {
-		return !sized[test] && !sized[symbol{test.pkg, "TestMain"}] && !sized[symbol{test.pkg, "init"}]
+		isLong := sized[test] || sized[symbol{test.pkg, "TestMain"}] || sized[symbol{test.pkg, "init"}]
+		return !isLong || slices.Contains(m.marked[slowMark], test)
 	})
 }
 
-func raceTests(m *module) []symbol { return m.marked }
+func raceTests(m *module) []symbol { return m.marked[raceMark] }

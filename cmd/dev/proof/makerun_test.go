@@ -18,6 +18,8 @@ var passingSweep = regexp.MustCompile(`(?m)^\S+ sweep .*--protocol hardened(?:.*
 
 // make run is the first command in the README. It must pass within makeRunLines, and fail when any of the KIP's main rules is disabled.
 // Its passing sweep must notice a wrong LME truncation by itself.
+//
+//test:slow
 func TestMakeRunFailsWithoutEachCoreRule(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds mirrorsim with several defects")

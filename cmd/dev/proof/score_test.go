@@ -25,6 +25,8 @@ func writeBatch(t *testing.T) string {
 }
 
 // The four defects replace the same statement, so this also covers defects that overlap.
+//
+//test:slow
 func TestScore(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds mirrorsim with a batch of defects")
@@ -53,6 +55,7 @@ func TestScore(t *testing.T) {
 	}
 }
 
+//test:slow
 func TestScoreOfGoTests(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds mirrorsim and a test with a batch of defects")

@@ -21,6 +21,7 @@ var allFixes = []string{
 	"lookup-over=latest-run-or-own", "coordinator-fence=leader-epoch", "reverse-check=checked", "absent-replica=realign",
 }
 
+//test:slow
 func TestTheKIPLeaderFollowsWhatItDeclares(t *testing.T) {
 	seeds := uint64(20)
 	if testing.Short() {

@@ -263,6 +263,7 @@ func breaksNoRule(t *testing.T, l *protocol.Leader, first, count uint64, sets ..
 	}
 }
 
+//test:slow
 func TestWhatTheTextLeavesOpenIsFree(t *testing.T) {
 	for name, l := range freeLeaders() {
 		t.Run(name, func(t *testing.T) {
