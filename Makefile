@@ -20,7 +20,7 @@ PROFILE       ?= cmd/mirrorsim/sweep.pgo
 DIST          ?= bin/dist
 PLATFORMS     ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 FIRST_RELEASE := ffa82ac
-BASELINE      := ee55c652
+BASELINE      := c0c37afe
 JAVA_LEADER   := java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmn8m -cp bin/java Main
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
