@@ -137,10 +137,11 @@ failover and failback keep the logs correct. Every run is repeatable. Start with
 		Args:              cobra.ArbitraryArgs, // so that commandMissing sees them
 		RunE:              commandMissing,
 		PersistentPreRunE: checkCommandLine,
-		Version:           version(),
+		Version:           runner.Version, // enables --version, which prints versionTemplate
 		SilenceErrors:     true,
 		SilenceUsage:      true,
 	}
+	root.SetVersionTemplate(versionTemplate)
 	root.PersistentFlags().BoolVar(asJSON, "json", *asJSON, "print JSON instead of text")
 	group := func(title string, commands ...func(*bool) *cobra.Command) {
 		root.AddGroup(&cobra.Group{ID: title, Title: title + ":"})

@@ -5,8 +5,15 @@ import (
 	"runtime"
 	"runtime/debug"
 
+	"github.com/spf13/cobra"
+
 	"mirrorsim/scenarios/runner"
 )
+
+// versionTemplate calls version only for --version, because the simulation version costs one run of each revision.
+const versionTemplate = "{{.DisplayName}} version {{version}}\n"
+
+func init() { cobra.AddTemplateFunc("version", version) }
 
 // version is the text of --version: the release, the simulation version, the commit if the build recorded it, and the platform.
 func version() string {
