@@ -1,11 +1,9 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -16,8 +14,6 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/rogpeppe/go-internal/txtar"
 )
-
-func TestMain(m *testing.M) { testscript.Main(m, map[string]func(){"mirrorsim": main}) }
 
 // The roots of the transcripts. Each has a directory for each subject.
 const (
@@ -39,17 +35,16 @@ func runTranscripts(t *testing.T, root string) {
 	noError(t, err)
 	repository, err := filepath.Abs("../..")
 	noError(t, err)
+	t.Setenv("TMPDIR", t.TempDir()) // for the pictures of linearizability violations
 	for _, dir := range dirs {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
-			t.Parallel()
-			testscript.Run(t, testscript.Params{
+			testscript.RunT(serial{t}, testscript.Params{
 				Dir:                dir,
 				UpdateScripts:      *update,
 				ContinueOnError:    *update, // so that one update shows every false assertion
 				RequireUniqueNames: true,
 				Setup: func(env *testscript.Env) error {
 					env.Setenv("REPO", repository)
-					env.Setenv("GOGC", os.Getenv("GOGC")) // the make targets raise it to save time
 					return nil
 				},
 				Cmds: map[string]func(*testscript.TestScript, bool, []string){
@@ -58,6 +53,16 @@ func runTranscripts(t *testing.T, root string) {
 			})
 		})
 	}
+}
+
+// serial makes testscript run one script at a time. Their commands run in this process, which has only one working directory.
+type serial struct{ *testing.T }
+
+func (serial) Parallel()     {}
+func (serial) Verbose() bool { return testing.Verbose() }
+
+func (s serial) Run(name string, script func(testscript.T)) {
+	s.T.Run(name, func(t *testing.T) { script(serial{t}) })
 }
 
 // transcript is the script of a transcript, without its comments and blank lines, and its files.
@@ -151,26 +156,21 @@ func TestTranscriptsAssertTheStatusAndTheBlamedLine(t *testing.T) {
 // printedVersion changes with any change of the model's source, so a transcript has a placeholder for it.
 var printedVersion = regexp.MustCompile(`\b[0-9a-f]{8}-[0-9a-f]{8}\b`)
 
-// exits runs a program, and asserts its exit status: exits STATUS PROGRAM ARGUMENT...
+// exits runs a command in the script's directory, and asserts its exit status: exits STATUS mirrorsim ARGUMENT...
 func exits(ts *testscript.TestScript, negated bool, args []string) {
-	if negated || len(args) < 2 {
-		ts.Fatalf("usage: exits STATUS PROGRAM ARGUMENT...")
+	if negated || len(args) < 2 || args[1] != "mirrorsim" {
+		ts.Fatalf("usage: exits STATUS mirrorsim ARGUMENT...")
 	}
-	status := 0
-	if err := ts.Exec(args[1], args[2:]...); err != nil {
-		failed, exited := errors.AsType[*exec.ExitError](err)
-		if !exited {
-			ts.Check(err)
-		}
-		status = failed.ExitCode()
-	}
+	packageDir, err := os.Getwd()
+	ts.Check(err)
+	ts.Check(os.Chdir(ts.MkAbs(".")))
+	status, out, diag := command(args[2:]...)
+	ts.Check(os.Chdir(packageDir))
+
+	fmt.Fprint(ts.Stdout(), printedVersion.ReplaceAllString(out, "VERSION"))
+	fmt.Fprint(ts.Stderr(), printedVersion.ReplaceAllString(diag, "VERSION"))
 	if strconv.Itoa(status) != args[0] {
 		ts.Fatalf("the exit status is %d, want %s", status, args[0])
-	}
-	out, diag := ts.ReadFile("stdout"), ts.ReadFile("stderr")
-	if printedVersion.MatchString(out + diag) {
-		fmt.Fprint(ts.Stdout(), printedVersion.ReplaceAllString(out, "VERSION"))
-		fmt.Fprint(ts.Stderr(), printedVersion.ReplaceAllString(diag, "VERSION"))
 	}
 }
 
