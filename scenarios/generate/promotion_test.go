@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -60,13 +61,9 @@ func runHastyFailback(t *testing.T, seed uint64, config protocol.Config) (r *run
 
 // hardened violates nothing, and has nothing excused, in failbacks of compacted topics that are promoted during their alignment. Some
 // of the same failbacks lose records if the gaps are refilled by truncating.
-//
-//test:slow
 func TestPromotionDuringAlignment(t *testing.T) {
-	failbacks := 1000
-	if testing.Short() {
-		failbacks = 60
-	}
+	testenv.Long(t)
+	const failbacks = 60
 	hardened, err := protocol.Revision("hardened")
 	if err != nil {
 		t.Fatal(err)

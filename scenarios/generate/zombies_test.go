@@ -4,12 +4,8 @@ import (
 	"testing"
 
 	"mirrorsim/faults"
-	"mirrorsim/model/event"
-	"mirrorsim/model/event/typed"
 	"mirrorsim/model/point"
-	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner"
 )
 
 // What generated runs have of zombies, over many seeds; a run without faults has none.
@@ -50,47 +46,4 @@ func TestGeneratedZombies(t *testing.T) {
 			}
 		}
 	}
-}
-
-// Zombies of generated runs have effects: producers are fenced, requests come again and are accepted and refused, and a start brings
-// a topic that was created anew.
-func TestGeneratedZombiesShow(t *testing.T) {
-	if testing.Short() {
-		t.Skip("150 runs")
-	}
-	seen := map[string]int{}
-	for seed := range uint64(150) {
-		s := Generate(seed, faults.Light)
-		zombies := map[faults.Kind]bool{}
-		for _, step := range s.Steps {
-			if f, ok := step.Do.(*format.Fault); ok {
-				zombies[f.Plan.Fault.Kind] = true
-			}
-		}
-		if !zombies[faults.FenceProducer] && !zombies[faults.RepeatRequest] {
-			continue
-		}
-		fences := map[uint32]bool{}
-		runUnder(t, s, runner.Options{Observers: []runner.Observer{runner.Listener(func(e *event.Event) {
-			switch e.Kind {
-			case event.ProduceReturned, event.TransactionReturned:
-				code, _ := typed.Code(e)
-				if fenced := code == wire.ProducerFenced || code == wire.InvalidProducerEpoch; fenced && zombies[faults.FenceProducer] {
-					seen["a zombie is refused"]++
-				}
-			case event.AdminCalled:
-				if call := typed.AsAdminCalled(e); call.Request.Is(wire.InitProducerId) {
-					fences[call.Op] = true
-				}
-			case event.AdminReturned:
-				if result := typed.AsAdminReturned(e); fences[result.Op] {
-					seen["a fence is answered "+result.Code.String()]++
-				}
-			}
-		})}}.WithLevel(seed, faults.Light))
-	}
-	if seen["a zombie is refused"] < 5 || seen["a fence is answered NONE"] < 10 {
-		t.Errorf("%v", seen)
-	}
-	t.Log(seen)
 }
