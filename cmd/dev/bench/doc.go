@@ -28,11 +28,11 @@
 // Each row of the output is a single measurement, and can vary tenfold. ARGS="-all -only marker=" counts every detecting seed, which
 // gives a rate.
 //
-// The long tests take each harmful option of the revision "first" that hardened replaces, and check that seeds 0 to 1,999 detect it.
-// These options fail too rarely for that, so the tests only check that a written scenario shows each:
+// The long tests take each harmful option of the revision "first" that hardened replaces, and check that its stored seed detects it.
+// These options fail too rarely to search for a seed, so the tests only check that a written scenario shows each:
 //
 //   - alignment-truncation=lme, below-source-start=drop, config-sync=before-mirroring and source-lacks=keep-log
 //   - cancelled-start=abort-transactions, coordinator-read=committed and source-epoch=per-fetcher
 //   - offset-reclamp=all, producer-ids=keep-and-reset and reset-scope=producers-and-transactions
-//   - follower-restart=no-overlap, isr-refusal=kafka and marker-rerun=keep-first
+//   - follower-restart=no-overlap and isr-refusal=kafka
 package main

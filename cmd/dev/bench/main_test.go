@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/storedseed"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/protocol"
 )
 
@@ -20,7 +22,20 @@ func plantOf(t *testing.T, dir, option string) plant {
 	return plants[0]
 }
 
+// requireDetection returns the test's stored seed, which must detect the plant.
+func requireDetection(t *testing.T, p plant, limit uint64) uint64 {
+	t.Helper()
+	return storedseed.Require(t, limit, func(seed uint64) bool {
+		found, err := detect(p, seeds{seed, 1}, false)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return found.hits == 1
+	})
+}
+
 func TestAMaskingSafeguardIsRemoved(t *testing.T) {
+	testenv.Long(t)
 	p := plantOf(t, "catalogue", "marker=offset")
 	if want := []string{"stop-bump=above-log", "epoch-floor=fenced-exactly"}; !slices.Equal(p.unmasking, want) {
 		t.Errorf("planted with %v, want %v", p.unmasking, want)
@@ -28,21 +43,22 @@ func TestAMaskingSafeguardIsRemoved(t *testing.T) {
 }
 
 func TestAViolationCountsOnlyIfTheControlPasses(t *testing.T) {
+	testenv.Long(t)
 	p := plantOf(t, "catalogue", "producer-ids=keep")
-	found, err := detect(p, seeds{0, 100}, false)
-	if err != nil || found.hits != 1 {
-		t.Fatalf("got %+v, %v; want one hit", found, err)
-	}
+	seed := requireDetection(t, p, 100)
 	p.control = p.planted
-	if property, err := hit(p, found.runs-1); property != "" || err != nil {
+	if property, err := hit(p, seed); property != "" || err != nil {
 		t.Errorf("got %q, %v with a failing control; want no hit", property, err)
 	}
 }
 
+// searchedSeeds is how many seeds `make generate` tries for one option. About one in 2,000 detects marker-rerun=keep-first.
+const searchedSeeds = 10_000
+
 // tooRareToSearch lists the decisions in which the harm of first's choice is too rare for 2,000 seeds. doc.go names them.
 var tooRareToSearch = []string{
 	"alignment-truncation", "below-source-start", "cancelled-start", "config-sync", "coordinator-read", "follower-restart",
-	"isr-refusal", "marker-rerun", "offset-reclamp", "producer-ids", "reset-scope", "source-epoch", "source-lacks",
+	"isr-refusal", "offset-reclamp", "producer-ids", "reset-scope", "source-epoch", "source-lacks",
 }
 
 func TestDocsNameTheChoicesThatAreTooRareToSearch(t *testing.T) {
@@ -54,11 +70,8 @@ func TestDocsNameTheChoicesThatAreTooRareToSearch(t *testing.T) {
 	}
 }
 
-//test:slow
 func TestSearchDetectsEveryChoiceThatHardenedChanges(t *testing.T) {
-	if testing.Short() {
-		t.Skip("thousands of runs")
-	}
+	testenv.Long(t)
 	first, err := protocol.Revision("first")
 	if err != nil {
 		t.Fatal(err)
@@ -85,9 +98,7 @@ func TestSearchDetectsEveryChoiceThatHardenedChanges(t *testing.T) {
 			if d.Name == "stop-bump" { // the jumps of epoch-floor=fenced make equal epochs too rare for 2,000 seeds
 				p.planted.EpochFloor, p.control.EpochFloor = first.EpochFloor, first.EpochFloor
 			}
-			if found, err := detect(p, seeds{0, 2000}, false); err != nil || found.hits == 0 {
-				t.Errorf("got %+v, %v; want a hit", found, err)
-			}
+			requireDetection(t, p, searchedSeeds)
 		})
 	}
 }
