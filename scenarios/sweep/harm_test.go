@@ -7,11 +7,13 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/runner"
 )
 
 func TestHarmAndBlindChecks(t *testing.T) {
+	testenv.Long(t)
 	t.Chdir(t.TempDir())
 	o := SweepOptions{Count: 24, Level: faults.Swarm, Designs: []*runner.Design{{Revision: "aligned"}}}
 	var files []string

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/storedseed"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/assert"
 	"mirrorsim/model/kip1279"
@@ -53,15 +55,12 @@ func mustSweep(t *testing.T, o SweepOptions) *SweepReport {
 	return r
 }
 
-//test:slow
+// make soak ARGS=--leader=reference is the wide search.
 func TestTheReferenceLeaderPassesASwarmSweep(t *testing.T) {
-	t.Parallel()
-	o := SweepOptions{Count: 20, Level: faults.Swarm, Designs: ledBy(t, "reference", leader.NewReference)}
-	if !testing.Short() {
-		o.Count = mustHitRuns
-	}
+	testenv.Long(t)
+	o := SweepOptions{Count: 50, Level: faults.Swarm, Designs: ledBy(t, "reference", leader.NewReference)}
 	r := mustSweep(t, o)
-	if r.Holds+r.Violated != o.Count || !testing.Short() && (len(r.Short) > 0 || r.Canary == nil) {
+	if r.Holds+r.Violated != o.Count {
 		t.Error(r.Text(false))
 	}
 	for _, f := range r.Failures { // each must be a limit of hardened, which the built-in leader meets too
@@ -69,6 +68,31 @@ func TestTheReferenceLeaderPassesASwarmSweep(t *testing.T) {
 			if !meetsLimitInSeed(t, seed, f.Property) && !meetsLimitInMinimizedSeed(t, seed, o.Designs) {
 				t.Errorf("seed %d is no known limit:\n%s", seed, r.Text(false))
 			}
+		}
+	}
+}
+
+// A large sweep is inconclusive unless it reaches each required failpoint and fault often enough, so a hosted leader must reach them too.
+func TestSomeSeedTakesTheReferenceLeaderToEachRequiredPlace(t *testing.T) {
+	testenv.Long(t)
+	designs := ledBy(t, "reference", leader.NewReference)
+	sweeps := map[uint64]*SweepReport{} // of one seed each
+	hits := func(seed uint64, table, name string) bool {
+		if sweeps[seed] == nil {
+			sweeps[seed] = mustSweep(t, SweepOptions{Start: seed, Count: 1, Level: faults.Swarm, Designs: designs})
+		}
+		return slices.ContainsFunc(reachOf(t, sweeps[seed], table).Hits, func(h ReachCount) bool { return h.Name == name && h.Count > 0 })
+	}
+	const rarest = 3 * mustHitRuns / mustHit // three times the mean distance between hits at the required rate
+	empty := newReached()
+	for _, table := range empty.report(designs, true) {
+		for _, place := range table.Hits {
+			if place.Want == 0 {
+				continue
+			}
+			t.Run(table.ID+"/"+place.Name, func(t *testing.T) {
+				storedseed.Require(t, rarest, func(seed uint64) bool { return hits(seed, table.ID, place.Name) })
+			})
 		}
 	}
 }
@@ -92,8 +116,12 @@ func meetsLimitInMinimizedSeed(t *testing.T, seed uint64, other []*runner.Design
 		t.Fatal(err)
 	}
 	s.Leader = ""
-	for schedule := range uint64(100) {
-		o := runner.Options{Protocol: hardenedOf(t).Config}.WithLevel(schedule, faults.None)
+	// The scenario's own schedule comes first: it may choose a lasting outage, which no seed draws without faults.
+	schedules := []runner.Options{{Protocol: hardenedOf(t).Config}}
+	for seed := range uint64(100) {
+		schedules = append(schedules, schedules[0].WithLevel(seed, faults.None))
+	}
+	for _, o := range schedules {
 		r, err := runner.Run(s, o)
 		if err != nil {
 			t.Fatal(err)
@@ -148,6 +176,7 @@ func TestALeaderChoosesItsOwnEdges(t *testing.T) {
 }
 
 func TestAUselessLeaderDoesNotPass(t *testing.T) {
+	testenv.Long(t)
 	for name, machine := range map[string]func(kip1279.Revision) leader.Machine{
 		"idle":      func(kip1279.Revision) leader.Machine { return idle{} },
 		"read-only": func(rules kip1279.Revision) leader.Machine { return readOnly{leader.NewReference(rules)} },

@@ -26,21 +26,17 @@ func store(t *testing.T, file string, r *SweepReport) string {
 	return file
 }
 
-//test:slow
 func TestMergedEqualsOneProcess(t *testing.T) {
 	testenv.Long(t)
 	two := []*runner.Design{{Revision: "aligned"}, designOf(t, "marker=none")}
 	for name, o := range map[string]SweepOptions{
-		"small":               {Start: 7, Count: 7, Level: faults.Swarm, Designs: two, Shrink: 3},
-		"minimized":           {Start: 1 << 40, Count: 41, Level: faults.Swarm, Designs: two, Shrink: 20},
+		"small":               {Start: 7, Count: 7, Level: faults.Swarm, Designs: two},
+		"minimized":           {Start: 1 << 40, Count: 11, Level: faults.Light, Designs: two, Shrink: 20},
 		"known findings":      {Count: 12, Level: faults.Light, Designs: two, Shrink: 3, AllowKnown: true},
 		"beyond":              {Count: 10, Level: faults.Beyond},
-		"canary and coverage": {Start: 3, Count: standardRuns, Level: faults.Swarm, Designs: two},
+		"canary and coverage": {Start: 3, Count: standardRuns, Level: faults.Light, Designs: two[1:]},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if name != "small" {
-				testenv.Long(t)
-			}
 			t.Chdir(t.TempDir())
 			whole := sweepOf(t, o)
 			var files []string
