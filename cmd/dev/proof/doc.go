@@ -23,7 +23,7 @@
 //
 // # The control
 //
-// An excuse claims that a fault caused a failure. "make test-rest" tests that claim with every stored defect, harmful option and finding.
+// An excuse claims that a fault caused a failure. "make test-long" tests that claim with every stored defect, harmful option and finding.
 // Each must still fail beside three causes that have nothing to do with it: a record that was lost a minute earlier, a broker and its
 // disk that are one microsecond slower, and cut links that carry no message.
 //

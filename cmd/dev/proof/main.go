@@ -64,6 +64,11 @@ func prove(out io.Writer, names []string, tell bool) (caught bool, err error) {
 	if err != nil {
 		return false, err
 	}
+	return proveAmong(out, root, defects, names, tell)
+}
+
+// proveAmong is prove with the given defects. It builds all of them, so all choices of names share one entry in Go's build cache.
+func proveAmong(out io.Writer, root string, defects []*defect, names []string, tell bool) (caught bool, err error) {
 	all, err := proofs(root, defects)
 	if err != nil {
 		return false, err

@@ -18,13 +18,15 @@ import (
 	"mirrorsim/scenarios/catalogue"
 )
 
-// built is what the tests share: one build, and every proof run once.
+// built is the one build that the tests share, because each other set of defects would compile most of the tree again.
 type built struct {
-	defects  []*defect
-	all      []*proof
-	prover   *prover
-	outcomes []outcome
+	stored, coreRules, scored []*defect // of checkers/defects, of testdata/core-rules, and of scoredDefects
+	all                       []*proof
+	prover                    *prover
 }
+
+// defects returns all defects of the build.
+func (x *built) defects() []*defect { return slices.Concat(x.stored, x.coreRules, x.scored) }
 
 // buildDir is empty until a test needs the build.
 var buildDir string
@@ -48,16 +50,19 @@ var build = sync.OnceValues(func() (*built, error) {
 			return nil, err
 		}
 	}
-	if x.defects, err = readDefects(root); err != nil {
+	if x.stored, err = readDefects(root); err != nil {
 		return nil, err
 	}
-	if x.all, err = proofs(root, x.defects); err != nil {
+	if x.coreRules, err = readBatch("testdata/core-rules"); err != nil {
 		return nil, err
 	}
-	if x.prover, err = newProver(root, buildDir, x.defects); err != nil {
+	if x.scored, err = scoredDefects(buildDir); err != nil {
 		return nil, err
 	}
-	x.outcomes, err = x.prover.prove(x.all)
+	if x.all, err = proofs(root, x.stored); err != nil {
+		return nil, err
+	}
+	x.prover, err = newProver(root, buildDir, x.defects())
 	return x, err
 })
 
@@ -94,7 +99,11 @@ func TestProofs(t *testing.T) {
 	for _, id := range withoutProof(x.all) {
 		t.Errorf("nothing is known that breaks %s", id)
 	}
-	for _, o := range x.outcomes {
+	outcomes, err := x.prover.prove(x.all)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, o := range outcomes {
 		t.Run(o.property+"/"+o.wrong(), func(t *testing.T) {
 			if o.failed != "" {
 				t.Error(o.failed)
@@ -107,7 +116,7 @@ func TestProofs(t *testing.T) {
 func TestNotCaught(t *testing.T) {
 	x := setUp(t)
 	find := func(name string) *defect {
-		for _, d := range x.defects {
+		for _, d := range x.stored {
 			if d.name == name {
 				return d
 			}
@@ -156,11 +165,9 @@ func TestNotCaught(t *testing.T) {
 
 // The command as a person calls it, for one defect.
 func TestProve(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds mirrorsim with every defect")
-	}
+	x := setUp(t)
 	var out strings.Builder
-	caught, err := prove(&out, []string{"shows-aborted"}, true)
+	caught, err := proveAmong(&out, x.prover.root, x.defects(), []string{"shows-aborted"}, true)
 	if err != nil || !caught {
 		t.Fatalf("%v %v\n%s", caught, err, &out)
 	}
@@ -247,7 +254,7 @@ func TestScenarioFiles(t *testing.T) {
 // A map range in the model is refused by lint too.
 func TestLintSeesTheMapRange(t *testing.T) {
 	x := setUp(t)
-	for _, d := range x.defects {
+	for _, d := range x.stored {
 		if d.violates != "determinism" {
 			continue
 		}

@@ -2,13 +2,15 @@ package main
 
 import (
 	"bytes"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"testing"
 
-	"mirrorsim/cmd/dev/overlay"
+	"mirrorsim/cmd/dev/storedseed"
 )
 
 const makeRunLines = 75
@@ -16,35 +18,18 @@ const makeRunLines = 75
 // passingSweep matches the command of make run that accepts no failure, with its continuation lines.
 var passingSweep = regexp.MustCompile(`(?m)^\S+ sweep .*--protocol hardened(?:.*\\\n)*.*`)
 
+var passingSweepCount = regexp.MustCompile(` sweep --count (\d+) --faults `)
+
 // make run is the first command in the README. It must pass within makeRunLines, and fail when any of the KIP's main rules is disabled.
 // Its passing sweep must notice a wrong LME truncation by itself.
-//
-//test:slow
 func TestMakeRunFailsWithoutEachCoreRule(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds mirrorsim with several defects")
-	}
-	root, err := moduleRoot()
-	if err != nil {
-		t.Fatal(err)
-	}
-	defects, err := readBatch("testdata/core-rules")
-	if err != nil {
-		t.Fatal(err)
-	}
-	o := planted{overlay.New(root)}
-	if err := o.plant(defects); err != nil {
-		t.Fatal(err)
-	}
-	list, err := o.Write(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	x := setUp(t)
+	sharedOverlay := filepath.Join(buildDir, "overlay.json")
 	makeRun := "make --no-print-directory run MIRRORSIM=" + filepath.Join(t.TempDir(), "mirrorsim") // keeps the defects out of bin/
 	shell := func(line, defect string) ([]byte, error) {
 		c := exec.CommandContext(t.Context(), "sh", "-c", line)
-		c.Dir = root
-		c.Env = append(os.Environ(), "GOFLAGS="+os.Getenv("GOFLAGS")+" -overlay="+list, "MAKEFLAGS=", defectVariable+"="+defect)
+		c.Dir = x.prover.root
+		c.Env = append(withDefect(defect), "GOFLAGS="+os.Getenv("GOFLAGS")+" -overlay="+sharedOverlay, "MAKEFLAGS=")
 		return c.CombinedOutput()
 	}
 	passed, err := shell(makeRun, "")
@@ -57,11 +42,18 @@ func TestMakeRunFailsWithoutEachCoreRule(t *testing.T) {
 	violated := regexp.MustCompile(`(?m)^(NEW: |\S+:\d+: )?VIOLATED (?s:.*)\bError 1$`) // make ends with the exit status
 	t.Run("passing sweep", func(t *testing.T) {
 		sweep := string(passingSweep.Find(passed))
-		if out, err := shell(sweep+` --no-shrink || echo "Error $?"`, "no-lme-truncation"); err != nil || !violated.Match(out) {
-			t.Errorf("%q: want a violation, got %v:\n%s", sweep, err, out)
+		count := passingSweepCount.FindStringSubmatch(sweep)
+		if count == nil {
+			t.Fatalf("make run has no sweep of hardened with a count of seeds from 0:\n%s", passed)
 		}
+		seeds, _ := strconv.ParseUint(count[1], 10, 64) // the pattern matches only digits
+		storedseed.Require(t, seeds, func(seed uint64) bool {
+			line := fmt.Sprintf(`%s --seed-start %d --count 1 --no-shrink || echo "Error $?"`, sweep, seed)
+			out, err := shell(line, "no-lme-truncation")
+			return err == nil && violated.Match(out)
+		})
 	})
-	for _, d := range defects {
+	for _, d := range x.coreRules {
 		t.Run(d.name, func(t *testing.T) {
 			if out, err := shell(makeRun, d.name); err == nil || !violated.Match(out) {
 				t.Errorf("want a violation, got %v:\n%s", err, out)

@@ -10,31 +10,24 @@ import (
 	"time"
 )
 
-// writeBatch returns a directory with four defects. The tests share them, because each new batch compiles most of the tree again.
-func writeBatch(t *testing.T) string {
-	t.Helper()
+// scoredDefects returns four defects that replace one statement. A scenario that the scorer keeps for them goes into dir.
+func scoredDefects(dir string) ([]*defect, error) {
 	const old = "\tl.emitHighWatermark(leaderEpoch, out)\n\treturn true\n"
-	dir := t.TempDir()
 	for name, code := range map[string]string{"harmless": old, "hangs": "for {}\n", "panics": "panic(1)\n", "silent": "return true\n"} {
 		text := "# A test.\nfile model/plog/watermark.go\n--- old\n" + old + "--- new\n" + code
 		if err := os.WriteFile(filepath.Join(dir, name+".defect"), []byte(text), 0o644); err != nil {
-			t.Fatal(err)
+			return nil, err
 		}
 	}
-	return dir
+	return readBatch(dir)
 }
 
 // The four defects replace the same statement, so this also covers defects that overlap.
-//
-//test:slow
 func TestScore(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds mirrorsim with a batch of defects")
-	}
-	dir := writeBatch(t)
+	x := setUp(t)
 	var out strings.Builder
 	s := scorer{search: bySweep, start: 5, count: 3, timeout: 5 * time.Second, keep: true}
-	if all, err := s.score(&out, dir); all || err != nil {
+	if all, err := s.scorePart(&out, x.defects(), x.scored); all || err != nil {
 		t.Fatalf("all detected: %v, error: %v\n%s", all, err, &out)
 	}
 	for _, want := range []string{`harmless .* NOT DETECTED`, `hangs +[\d.]+  \(hang\) .*seed=5`, `panics +[\d.]+  \(panic\) .*seed=5`,
@@ -44,7 +37,7 @@ func TestScore(t *testing.T) {
 			t.Errorf("no %q in\n%s", want, &out)
 		}
 	}
-	defects, err := readBatch(dir)
+	defects, err := readBatch(buildDir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,21 +48,14 @@ func TestScore(t *testing.T) {
 	}
 }
 
-//test:slow
 func TestScoreOfGoTests(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds mirrorsim and a test with a batch of defects")
-	}
-	batch, err := readBatch(writeBatch(t))
-	if err != nil {
-		t.Fatal(err)
-	}
-	returning := slices.DeleteFunc(slices.Clone(batch), func(d *defect) bool { return d.name == "hangs" || d.name == "panics" })
+	x := setUp(t)
+	returning := slices.DeleteFunc(slices.Clone(x.scored), func(d *defect) bool { return d.name == "hangs" || d.name == "panics" })
 	t.Setenv("GODEBUG", "fuzzseed=1") // Go's fuzzer otherwise seeds its mutations from the clock
 	for _, search := range []search{byRapid, byFuzzer} {
 		var out strings.Builder
 		s := scorer{search: search, start: 5, count: 10, timeout: 5 * time.Minute}
-		_, err := s.scorePart(&out, batch, returning)
+		_, err := s.scorePart(&out, x.defects(), returning)
 		want := regexp.MustCompile(`harmless .* NOT DETECTED\nsilent +[\d.]+  [a-z]`)
 		if err != nil || !want.MatchString(out.String()) {
 			t.Errorf("%s: error %v\n%s", search, err, &out)
