@@ -7,6 +7,7 @@ import (
 
 // None of these needs a broker.
 func TestVerifyFixWithoutBrokers(t *testing.T) {
+	sweeps(t)
 	for _, test := range []struct {
 		args, want string
 		exit       int

@@ -156,6 +156,7 @@ func TestADeposedLeaderIsShownAsOne(t *testing.T) {
 }
 
 func TestExplainDoesNotCallANamedCauseUnknown(t *testing.T) {
+	sweeps(t)
 	denial := regexp.MustCompile(`cause is unknown|not a known finding|never counts as known`)
 	for name, c := range map[string]struct{ file, cause string }{
 		"a finding": {

@@ -36,6 +36,7 @@ func outcomeOf(t *testing.T, line string, exit int) (got runOutcome) {
 }
 
 func TestTheReproduceLineRepeatsTheRunAndItsExitStatus(t *testing.T) {
+	sweeps(t)
 	for args, exit := range map[string]int{
 		lossyRunbook:                                         1,
 		unluckyRunbook:                                       1,
@@ -65,6 +66,7 @@ func partsOfPage(t *testing.T, path string) (summary, described string) {
 }
 
 func TestOutputsDescribeTheFirstRunThatDoesNotPass(t *testing.T) {
+	sweeps(t)
 	for file, c := range map[string]struct {
 		run  string // the flags that select the run to describe
 		exit int

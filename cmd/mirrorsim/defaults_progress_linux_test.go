@@ -12,6 +12,7 @@ import (
 //
 //test:race
 func TestTheSeedsOfARunbookShowTheirProgress(t *testing.T) {
+	sweeps(t)
 	for name, c := range map[string]struct {
 		line string
 		exit int

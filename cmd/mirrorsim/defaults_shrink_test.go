@@ -8,6 +8,7 @@ import (
 )
 
 func TestTheSearchCommandsTakeTheRunThatFails(t *testing.T) {
+	sweeps(t)
 	for name, c := range map[string]struct {
 		file string
 		line string // that keeps the failure in the minimized file

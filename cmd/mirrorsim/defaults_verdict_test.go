@@ -56,6 +56,7 @@ func wantLastLine(t *testing.T, line string, exit int, start string) string {
 }
 
 func TestRunbooksGetTheirVerdictWithNoFlag(t *testing.T) {
+	sweeps(t)
 	files, err := filepath.Glob(defaultInputs + "*.scn")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no runbooks: %v", err)
@@ -96,6 +97,7 @@ func TestALargeRunbookSaysHowManySeedsItGets(t *testing.T) {
 }
 
 func TestATestCaseIsNotCalledALargeRunbook(t *testing.T) {
+	sweeps(t)
 	wantText(t, "scenarios verify T4 --set producer-ids=keep", 1, "is large", "violated: ")
 }
 
@@ -183,6 +185,7 @@ func TestPrintHasTheRevision(t *testing.T) {
 
 // The bounds are what release 7016d324 skips, apart from the regression scenarios.
 func TestALeaderSkipsNoMoreTestCasesThanInTheLastRelease(t *testing.T) {
+	sweeps(t)
 	for flags, most := range map[string]int{"--leader reference": 16, "--leader kip --allow-known": 11} {
 		args := strings.Fields("scenarios verify " + flags)
 		for _, f := range catalogue.All() {

@@ -15,8 +15,6 @@ import (
 )
 
 // The binary in an archive of `make dist` runs anywhere, and the archive has every file that its links and help examples name.
-//
-//test:slow
 func TestDist(t *testing.T) {
 	if testing.Short() || runtime.GOOS == "windows" {
 		t.Skip("builds an archive with make and tar")

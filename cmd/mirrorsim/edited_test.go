@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"flag"
@@ -19,7 +20,7 @@ import (
 
 var (
 	firstEditSeed = flag.Uint64("edits.from", 0, "first seed of TestEditedRunbooks")
-	editSeeds     = flag.Uint64("edits.count", 0, "number of seeds of TestEditedRunbooks (default: by -short)")
+	editSeeds     = flag.Uint64("edits.count", 0, "number of seeds of TestEditedRunbooks (default: one for each example)")
 	finishEvery   = flag.Uint64("edits.finish", 21, "TestEditedRunbooks interrupts no command for the seeds that are multiples of this")
 )
 
@@ -27,19 +28,13 @@ var (
 const patience = 120 * time.Millisecond
 
 // A runbook with a forgotten, repeated or misplaced line is ordinary input, so every command must answer it.
-//
-//test:slow
 func TestEditedRunbooks(t *testing.T) {
+	sweeps(t)
 	examples, err := filepath.Glob("../../docs/examples/runbooks/*.scn")
 	if err != nil || len(examples) == 0 {
 		t.Fatalf("no example runbooks: %v", err)
 	}
-	count := *editSeeds
-	if count == 0 {
-		if count = 200; testing.Short() {
-			count = 5
-		}
-	}
+	count := cmp.Or(*editSeeds, uint64(len(examples)))
 	for seed := *firstEditSeed; seed < *firstEditSeed+count; seed++ {
 		example := examples[seed%uint64(len(examples))]
 		t.Run(fmt.Sprint(seed, "-", filepath.Base(example)), func(t *testing.T) {

@@ -34,6 +34,7 @@ func TestExplain(t *testing.T) {
 }
 
 func TestAFindingsNameSelectsItsFlaw(t *testing.T) {
+	sweeps(t)
 	wantOutput(t, "explain acl-that-changes-sides --runs 1", 0, "using --protocol aligned", "known: acl-that-changes-sides")
 	wantOutput(t, "explain acl-that-changes-sides --protocol hardened", 2, "does not fail with --protocol hardened")
 	for _, file := range findings.All() {

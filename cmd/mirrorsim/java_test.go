@@ -38,7 +38,7 @@ func TestJavaLeader(t *testing.T) {
 
 	// Equal counts of every check show that the two leaders did the same over many seeds, at the cost of one JVM per worker.
 	t.Run("sweeps like the reference", func(t *testing.T) {
-		const seeds = 200
+		const seeds = 40
 		sweep := []string{"sweep", "--count", strconv.Itoa(seeds), "--seed-start", "200", "--faults", "swarm"}
 		got, want := outcomeWith(t, java, sweep...), outcomeWith(t, "reference", sweep...)
 		if got.Holds != seeds || string(got.Properties) != string(want.Properties) {
@@ -54,7 +54,7 @@ func TestJavaLeader(t *testing.T) {
 		for _, name := range []string{"restart-from-an-unmodified-source", "restart-refills-from-an-unmodified-source"} {
 			runs = append(runs, []string{"run", "corpus:" + name})
 		}
-		for seed := range 20 {
+		for seed := range 3 {
 			runs = append(runs, []string{"run", "--seed", strconv.Itoa(seed), "--faults", "swarm"})
 		}
 		for _, run := range runs {

@@ -9,6 +9,7 @@ import (
 )
 
 func TestInputsBeyondALimit(t *testing.T) {
+	sweeps(t)
 	const (
 		scenario  = "scenario x\ncluster A brokers=1\n"
 		recording = "mirrorsim.recording/1 deviations=0\n" + scenario + "events 1\n"

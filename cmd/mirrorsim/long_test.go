@@ -44,6 +44,7 @@ func TestManyGroupsGetAVerdict(t *testing.T) {
 }
 
 func TestAMonthWithTwoBrokersDownOutlastsRetention(t *testing.T) {
+	sweeps(t)
 	text := strings.Replace(contentOf(t, longInputs+"two-brokers-down-overnight.scn"), "wait 16h", "wait 30d", 1)
 	wantText(t, "run --quiet --verbose "+runbookFile(t, text), 1, "slow", "the records expired on east", `of which 29d23h\w* was idle`)
 }

@@ -24,6 +24,7 @@ func TestASeedWithoutFaultsSaysThatItRunsF1(t *testing.T) {
 var listingCommand = regexp.MustCompile("`([^`]*)` lists")
 
 func TestAnUnknownNameGetsTheNearestFewAndAListing(t *testing.T) {
+	sweeps(t)
 	const longestError = 400
 	inFile := func(statement string) string {
 		return "run " + runbookFile(t, variantOf(t, messageInputs+"failover-is-no-statement", "failover orders to west", statement))

@@ -13,6 +13,7 @@ const namedInputs = "named/"
 const blamesTimer = "depends on when a timer fires"
 
 func TestNoTimerIsBlamedForARaceThatTheDefaultScheduleLoses(t *testing.T) {
+	sweeps(t)
 	for seed := range 12 {
 		_, out, _ := command("run", "--seed", fmt.Sprint(seed), resultInputs+namedInputs+"lost-race.scn")
 		if strings.Contains(oneLine(out), blamesTimer) {
@@ -22,6 +23,7 @@ func TestNoTimerIsBlamedForARaceThatTheDefaultScheduleLoses(t *testing.T) {
 }
 
 func TestTheVerdictInJSONBeginsTheLastLineOfTheText(t *testing.T) {
+	sweeps(t)
 	const lossy = resultInputs + namedInputs + "broken-link.scn"
 	for line, want := range map[string]string{
 		"run F1":                                   "holds",

@@ -39,6 +39,7 @@ func TestOrdinaryRunbooksPass(t *testing.T) {
 //
 //test:race
 func TestTheGuidesRunbooksPassWithSixBrokers(t *testing.T) {
+	sweeps(t)
 	for _, name := range []string{"switch", "outage"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -9,6 +9,7 @@ import (
 const earlyStopExample = "../../docs/examples/early-stop.scn"
 
 func TestANameDoesNotExemptARunbook(t *testing.T) {
+	sweeps(t)
 	wantText(t, "run --seeds 0 testdata/verdicts/named-shrunk.scn", 1, "exempt", "10 records")
 	for _, name := range []string{"isr-shrunk", "a-explored", "a-injected", "a-fuzzed", "generated", "drawn", "plan-seed-1-none"} {
 		file := runbookFile(t, strings.Replace(contentOf(t, earlyStopExample), "scenario early-stop", "scenario "+name, 1))
@@ -27,6 +28,7 @@ func TestAMinimizedFileIsExemptByItsOriginLineAlone(t *testing.T) {
 }
 
 func TestEveryCommandPrintsTheSameDecision(t *testing.T) {
+	sweeps(t)
 	args := " --seeds 3 " + earlyStopExample
 	decision := lastLineOf(wantLastLine(t, "run"+args, 1, "not as expected: "))
 	wantLastLine(t, "scenarios verify"+args, 1, decision)

@@ -60,6 +60,7 @@ func currentOutputs(t *testing.T) map[string]string {
 }
 
 func TestOutputReplacesOnlyItsOwnKind(t *testing.T) {
+	sweeps(t)
 	files := currentOutputs(t)
 	for name, content := range releasedOutputs(t) { // without a checksum, nothing shows that they are unedited
 		files["released-"+name] = content
@@ -106,6 +107,7 @@ func TestOutputReplacesOnlyItsOwnKind(t *testing.T) {
 }
 
 func TestEditedScenarioIsNotReplaced(t *testing.T) {
+	sweeps(t)
 	released := releasedOutputs(t)["shrunk.scn"]
 	t.Chdir(t.TempDir())
 	const shrink = "shrink " + flawedF4 + " -o small.scn"
@@ -149,6 +151,7 @@ func TestRewritingRefusesAReadOnlyFile(t *testing.T) {
 }
 
 func TestDirectoryEntriesAreCheckedBeforeTheRun(t *testing.T) {
+	sweeps(t)
 	released := releasedOutputs(t)
 	t.Chdir(t.TempDir())
 	_, shard, _ := command(strings.Fields(failedSweep + " --shard 0/1 --json")...)
@@ -183,6 +186,7 @@ func TestDirectoryEntriesAreCheckedBeforeTheRun(t *testing.T) {
 }
 
 func TestReportKeepsFilesWithoutAChecksum(t *testing.T) {
+	sweeps(t)
 	released := releasedOutputs(t)
 	t.Chdir(t.TempDir())
 	entries := map[string]string{"index.html": "index.html", "exact-cut-seed-3.html": "run.html", "exact-cut-seed-3.scn": "shrunk.scn"}

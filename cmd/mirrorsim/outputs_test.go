@@ -97,6 +97,7 @@ type fullDisk struct{}
 func (fullDisk) Write([]byte) (int, error) { return 0, syscall.ENOSPC }
 
 func TestFailedWriteToStandardOutput(t *testing.T) {
+	sweeps(t)
 	logs, err := filepath.Abs("../../scenarios/testdata/kafka")
 	noError(t, err)
 	inInputs(t)

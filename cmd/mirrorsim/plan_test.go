@@ -36,6 +36,7 @@ func exampleFile(t *testing.T) string {
 
 // The exit status tells a plan that loses nothing from one that has something to tell, and from one that is not answered.
 func TestPlanExitStatus(t *testing.T) {
+	sweeps(t)
 	if code, out, diag := command("plan", exampleFile(t), "--count", "8", "--faults", "none"); code != 0 {
 		t.Errorf("the example gets exit status %d: %s%s", code, out, diag)
 	}

@@ -44,6 +44,7 @@ func checkConcise(file, report string) error {
 }
 
 func TestReportLayoutOfFailingRunbooks(t *testing.T) {
+	sweeps(t)
 	files, err := filepath.Glob("testdata/problems/*.scn")
 	if err != nil || len(files) == 0 {
 		t.Fatal(files, err)

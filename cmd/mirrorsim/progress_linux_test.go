@@ -91,6 +91,7 @@ func leftOnScreen(text string) string {
 
 // This test must stay out of the race run: the progress bar library reads the start time of a spinner without its lock.
 func TestNoProgressBarStaysOnTheScreen(t *testing.T) {
+	sweeps(t)
 	const failure = " abort-that-failed --protocol aligned"
 	bar := regexp.MustCompile(`% \||\(\d+/[-\d]`) // its percentage or its count
 	for name, c := range map[string]struct {

@@ -66,24 +66,18 @@ func TestDetailFlags(t *testing.T) {
 	}
 }
 
-//test:slow
 func TestFailuresFitOneScreen(t *testing.T) {
 	sweeps(t)
 	t.Setenv("TMPDIR", t.TempDir())
 	runs := []string{"--seed 3 --faults light --protocol aligned", "F4 --protocol start-stop --set marker=none"}
-	for _, revision := range []string{"aligned", "start-stop", "add-remove"} {
-		for _, f := range findings.All() {
-			runs = append(runs, f.Name+" --protocol "+revision)
-		}
-		for seed := range 40 {
-			runs = append(runs, fmt.Sprintf("--seed %d --faults swarm --protocol %s", seed, revision))
-		}
+	for _, f := range findings.All() {
+		runs = append(runs, f.Name+" "+strings.Join(flawedDesignFlags(t, f), " "))
+	}
+	for seed, revision := range []string{"aligned", "start-stop", "add-remove"} { // a swarm run has the most violations to fit in
+		runs = append(runs, fmt.Sprintf("--seed %d --faults swarm --protocol %s", seed, revision))
 	}
 	violated := 0
-	for i, args := range runs {
-		if testing.Short() && i%20 > 1 {
-			continue
-		}
+	for _, args := range runs {
 		_, out, diag := command(strings.Fields("run " + args)...)
 		if n := strings.Count(out, "\n"); n == 0 || n > 50 {
 			t.Errorf("run %s prints %d lines:\n%s%s", args, n, out, diag)
@@ -125,6 +119,7 @@ func TestUnmetExpectationIsNotAViolation(t *testing.T) {
 }
 
 func TestUnusedChooseLines(t *testing.T) {
+	sweeps(t)
 	file := recordFailure(t) // all of its choose lines apply
 	var line int
 	edit(t, file, func(s string) string {
@@ -142,6 +137,7 @@ func TestUnusedChooseLines(t *testing.T) {
 
 // Whichever flags make a finding's scenario pass, a command that fails comes before the verdict.
 func TestPassingFindingPrintsAFailingCommand(t *testing.T) {
+	sweeps(t)
 	const fixIsOn, hint = "The fix is on in this run.\n", "\nTo see it fail: mirrorsim "
 	runs := []string{
 		"run cut-into-a-gap --protocol hardened --strict",

@@ -8,6 +8,7 @@ import (
 )
 
 func TestRunReport(t *testing.T) {
+	sweeps(t)
 	for want, args := range map[string]string{
 		"Violated: log-matching":  "F4 --protocol start-stop --set marker=none",
 		"--seed 3 --faults swarm": "--seed 3 --faults swarm --json",

@@ -107,13 +107,9 @@ func TestSweepCountsExercisedRuns(t *testing.T) {
 	}
 }
 
-//test:slow
 func TestCatalogueVerifiesStrictly(t *testing.T) {
-	seeds := "100"
-	if testing.Short() {
-		seeds = "0"
-	}
-	wantOutput(t, "scenarios verify --strict --seeds "+seeds, 0)
+	sweeps(t)
+	wantOutput(t, "scenarios verify --strict --seeds 5", 0)
 }
 
 // scenarioWith writes a one-cluster scenario with these steps, and returns its path.

@@ -101,7 +101,7 @@ func startUntilSaved(t *testing.T, child *exec.Cmd, resume string) <-chan error 
 }
 
 func TestKilledShardResumes(t *testing.T) {
-	const line = "sweep --faults swarm --protocol aligned --shrink-runs 5 --jobs 1 --json --count "
+	const line = "sweep --faults swarm --protocol aligned --no-shrink --jobs 1 --json --count "
 	const resumed = " --shard 1/2 --resume shard.jsonl"
 	if os.Getenv("MIRRORSIM_SHARD_TO_KILL") != "" {
 		command(strings.Fields(line + "1000000" + resumed)...) // far too many to finish before the signal

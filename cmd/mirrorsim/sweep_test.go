@@ -123,6 +123,7 @@ func TestPrintGenerated(t *testing.T) {
 
 // shrink keeps the failure that is meant, and says by which properties a run fails that does not fail so.
 func TestShrinkKeepsProperty(t *testing.T) {
+	sweeps(t)
 	args := []string{"shrink", "F4", "--protocol", "start-stop", "--set", "marker=none", "--runs", "20", "--json"}
 	for _, want := range []string{"log-matching", "exact-cut"} { // the first one of the run, and another
 		_, out, diag := command(append(args, "--property", want)...)

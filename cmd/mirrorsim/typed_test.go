@@ -26,6 +26,7 @@ func TestAnIdleProducerIsNamed(t *testing.T) {
 }
 
 func TestAnInterruptionNamesTheSimulatedTime(t *testing.T) {
+	sweeps(t)
 	code, _, diag := underway(1, "run", "--verbose", typedInputs+"run-progress.scn")
 	if code != exitUnknown || !strings.Contains(diag, "of simulated time, run-progress.scn:") || strings.Contains(diag, eraseLine) {
 		t.Errorf("exit %d: %q", code, diag)

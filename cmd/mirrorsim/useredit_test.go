@@ -39,6 +39,7 @@ func commandWithPause(t *testing.T, line, input string, pause func() error) (cod
 }
 
 func TestEditDuringTheRunIsKept(t *testing.T) {
+	sweeps(t)
 	earlyStop := contentOf(t, "../../docs/examples/early-stop.scn")
 	_, flawed, _ := command(strings.Fields("shrink " + flawedF4)...)
 	for line, c := range map[string]struct {
@@ -87,6 +88,7 @@ func (w *firstWrite) Write(p []byte) (int, error) {
 }
 
 func TestEditOfAReportDuringTheSweepIsKept(t *testing.T) {
+	sweeps(t)
 	t.Chdir(t.TempDir())
 	const line = failedSweep + " --report ."
 	wantExit(t, 1, line, "")

@@ -31,6 +31,7 @@ func TestARunbookThatIsFalseOrUnfinishedNeverPasses(t *testing.T) {
 }
 
 func TestVerifyNamesTheVariantThatWipedThePartition(t *testing.T) {
+	sweeps(t)
 	wantOutput(t, "scenarios verify --allow-known "+runbookInputs+"false-expectation.scn", 1, "KNOWN partition-added-at-the-old-source: ")
 }
 
@@ -58,6 +59,7 @@ func TestVerifyNamesExcusesAndCountsUnexercisedProperties(t *testing.T) {
 }
 
 func TestNoLossSeesAReversedCommit(t *testing.T) {
+	sweeps(t)
 	file := filepath.Join(t.TempDir(), "reversed.scn")
 	text := contentOf(t, runbookInputs+"reversed-commit.scn")
 	saveAs(t, file, text+"expect no-loss\nexpect reversed B/t=0\n")
@@ -162,6 +164,7 @@ func TestVerifyPrintsIdenticalFailuresOnce(t *testing.T) {
 }
 
 func TestVerifyPrintsTheTableOfAFileThatPasses(t *testing.T) {
+	sweeps(t)
 	const file = shippedRunbooks + "drill.scn"
 	wantOutput(t, "scenarios verify "+file, 0, "Longest unwritable", "The scenario already allows this loss")
 	wantOutput(t, "scenarios verify --json "+file, 0, `"result":{"topics":[`)

@@ -114,6 +114,7 @@ func TestViewsRefuseWhatTheRunLacks(t *testing.T) {
 const withKeyEvents = "--leader=reference"
 
 func TestSummaryShowsCauses(t *testing.T) {
+	sweeps(t)
 	const head = "scenario causes\nprotocol hardened\nsetting transaction-timeout=5s\ncluster A brokers=2\ncluster B brokers=1\n" +
 		"topic t on A partitions=1 replicas=2\nclient p producer on A\nclient x transactional on A\nclient g group on A\nmirror m from A to B\n"
 	noise := strings.Repeat("elect B/t-0\nfault crash b0 for 1s\nwait 2s\nproduce p A/t-0 1\n", 6)

@@ -13,7 +13,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/findings"
+	"mirrorsim/scenarios/format"
 )
 
 // sentenceSites are the functions through which every sentence of a violation or a failed step passes. scrambling is inserted at the
@@ -104,8 +106,8 @@ func withoutSentences(value any) any {
 	return value
 }
 
-// requireSameResult compares the exit status and the JSON of a command with those of the scrambled program. It returns the former JSON.
-func requireSameResult(t *testing.T, scrambled string, args ...string) string {
+// requireSameResult compares the exit status and the JSON of a command with those of the scrambled program.
+func requireSameResult(t *testing.T, scrambled string, args ...string) {
 	t.Helper()
 	args = append(args, "--json")
 	wantStatus, want, _ := command(args...)
@@ -126,29 +128,46 @@ func requireSameResult(t *testing.T, scrambled string, args ...string) string {
 	if diff := cmp.Diff(withoutSentences(reports[0]), withoutSentences(reports[1])); diff != "" || run.ProcessState.ExitCode() != wantStatus {
 		t.Errorf("%v exits with %d instead of %d (-plain +scrambled):\n%s", args, run.ProcessState.ExitCode(), wantStatus, diff)
 	}
-	return want
 }
 
-//test:slow
+// flawedDesignFlags selects a design that has the finding's flaw, under aligned if there is one.
+func flawedDesignFlags(t *testing.T, finding catalogue.File) []string {
+	t.Helper()
+	s, err := finding.Scenario()
+	noError(t, err)
+	wrong := s.Wrong[max(0, slices.IndexFunc(s.Wrong, func(w format.Wrong) bool { return w.Revision == "aligned" }))]
+	flags := []string{"--protocol", wrong.Revision}
+	for _, set := range wrong.Sets {
+		flags = append(flags, "--set", set.Key+"="+set.Token)
+	}
+	return flags
+}
+
 func TestNoVerdictDependsOnTheWording(t *testing.T) {
 	sweeps(t)
 	scrambled := buildScrambled(t)
-	scenarios, err := filepath.Glob("../../scenarios/corpus/limits/*.scn")
-	if err != nil || len(scenarios) == 0 {
-		t.Fatalf("found %d limits: %v", len(scenarios), err)
+	limits, err := filepath.Glob("../../scenarios/corpus/limits/*.scn")
+	if err != nil || len(limits) == 0 {
+		t.Fatalf("found %d limits: %v", len(limits), err)
+	}
+	// Each limit and finding has its own code that recognizes it, and --allow-known runs that code.
+	for _, file := range limits {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			t.Parallel()
+			requireSameResult(t, scrambled, "run", file, "--allow-known")
+		})
 	}
 	for _, f := range findings.All() {
-		scenarios = append(scenarios, f.Name)
-	}
-	for _, name := range scenarios {
-		t.Run(filepath.Base(name), func(t *testing.T) {
+		t.Run(f.Name, func(t *testing.T) {
 			t.Parallel()
-			out := requireSameResult(t, scrambled, "explain", name, "--runs=60")
-			var explained struct{ Reproduce string }
-			if err := json.Unmarshal([]byte(out), &explained); err != nil {
-				t.Fatal(err)
-			}
-			requireSameResult(t, scrambled, append(strings.Fields(explained.Reproduce)[1:], "--allow-known")...)
+			requireSameResult(t, scrambled, slices.Concat([]string{"run", f.Name, "--allow-known"}, flawedDesignFlags(t, f))...)
+		})
+	}
+	// The rest of explain is the same for all of them.
+	for _, name := range []string{"abort-that-failed", "older-position", limits[0]} {
+		t.Run("explain "+filepath.Base(name), func(t *testing.T) {
+			t.Parallel()
+			requireSameResult(t, scrambled, "explain", name, "--runs=60")
 		})
 	}
 	steps, err := filepath.Glob("testdata/wording/*.scn")

@@ -107,6 +107,7 @@ func TestDocumentedAgreementComesFromRecordedSeeds(t *testing.T) {
 }
 
 func TestRecordedSeedsEndAtTheirListedDifference(t *testing.T) {
+	testenv.Long(t)
 	const bothWays, deleted = "mirrors that run in both directions", "deleting a mirror makes its stopped topics read-only"
 	for seed, want := range map[int]string{730119: bothWays, 730109: deleted} {
 		run := replay(t, fmt.Sprintf("%s/seed-%d.yaml", seedsDir, seed))[0]
@@ -123,6 +124,7 @@ func TestRecordedSeedsEndAtTheirListedDifference(t *testing.T) {
 }
 
 func TestOnlyAWholeMatchingRunCountsAsAgreeing(t *testing.T) {
+	testenv.Long(t)
 	for _, test := range []struct {
 		name   string
 		change func(*drive.Run)

@@ -127,6 +127,7 @@ func TestTranscriptsShowTheStaleSourceLeader(t *testing.T) {
 }
 
 func TestARecordedSeedShowsTheDeposedFetcher(t *testing.T) {
+	testenv.Long(t)
 	run := replay(t, seedsDir+"/seed-730133.yaml")[0]
 	step := run.Compare(run.Actual).Agreed
 	before, after := run.Actual[step-1].Text(), run.Actual[step].Text()

@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/generate"
@@ -164,6 +165,7 @@ func TestFailureWinsOverWarning(t *testing.T) {
 }
 
 func TestGeneratedScenariosAreReviewedOnlyOnRequest(t *testing.T) {
+	testenv.Long(t)
 	found := 0
 	for seed := range uint64(5) {
 		var runs [2]*Diagnosis

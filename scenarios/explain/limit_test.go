@@ -60,6 +60,7 @@ func TestClassifyAcceptsEachLimit(t *testing.T) {
 }
 
 func TestClassifyAcceptsTheVariantsOfLimits(t *testing.T) {
+	testenv.Long(t)
 	const bothCompacted = "both-compacted-after-expiry"
 	limitOf := map[string]string{
 		"both":       bothCompacted,
@@ -205,6 +206,7 @@ func manyPartitions(lastCleaner string) *format.Scenario {
 }
 
 func TestALimitIsKnownAmongMoreViolationsThanAreKept(t *testing.T) {
+	testenv.Long(t)
 	s, d := manyPartitions(" keep=1,2,3"), design("hardened")
 	if r := must(runner.Run(s, runner.Options{Protocol: d.Config})); !dropsViolations(r, "promotion-keeps") {
 		t.Fatalf("the run drops no violation: %s", r.Summary())

@@ -12,8 +12,6 @@ import (
 
 // A defect of the simulator that leaves out one kind of what is enabled, where explore asks for it, is found by random runs, which look
 // into the queue of their world.
-//
-//test:slow
 func TestRandomRunsFindWhatTheWorldForgets(t *testing.T) {
 	testenv.Long(t)
 	dir := t.TempDir()

@@ -54,8 +54,6 @@ const (
 
 // TestExploreFindings: what an exploration is to find of a finding it finds within these bounds, and not with one departure or one
 // crash less; what it is not to find it does not; and of each finding and each of its lines one of both is said.
-//
-//test:slow
 func TestExploreFindings(t *testing.T) {
 	testenv.Long(t)
 	if testing.Short() {

@@ -35,8 +35,6 @@ func ended(t *testing.T, text string, o ExploreOptions, design ...string) (*Expl
 
 // What is left out leads nowhere else: with every move made before the calm one too the same runs end and the same is violated, by as
 // many departures and crashes.
-//
-//test:slow
 func TestNothingIsLeftOutThatLeadsElsewhere(t *testing.T) {
 	testenv.Long(t)
 	wrong := []string{"start-stop", "stop-order=fetchers,bump,transactions,reset,record"}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/catalogue"
@@ -11,6 +12,7 @@ import (
 )
 
 func TestFaultsKeepTheScenario(t *testing.T) {
+	testenv.Long(t)
 	for n, file := range catalogue.All() {
 		s, err := file.Scenario()
 		if err != nil {

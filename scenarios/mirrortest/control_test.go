@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
 	"mirrorsim/scenarios/format"
@@ -43,10 +44,12 @@ start t in m
 }
 
 func TestIdlePollsAreNoLivelock(t *testing.T) {
+	testenv.Long(t)
 	wantAll(t, judgeIdleMirror(t, leader.NewReference, 60), reachedBound)
 }
 
 func TestALivelockAmongIdlePollsFails(t *testing.T) {
+	testenv.Long(t)
 	newSpinner := func(r kip1279.Revision) leader.Machine { return spinner{leader.NewReference(r)} }
 	wantAll(t, failureOf(t, func(r *recorder) { judgeIdleMirror(r, newSpinner, 2) }), "may have a livelock")
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -35,6 +36,7 @@ expect discarded A/o-0=2
 const racySteps, racySeeds = 9, 20
 
 func TestUnmetExpectationKeepsItsSteps(t *testing.T) {
+	testenv.Long(t)
 	for name, text := range map[string]string{
 		"race":         racy,
 		"wrong wait":   strings.Replace(racy, "A/o-0=8", "A/o-0=9", 1),
@@ -71,6 +73,7 @@ func TestUntilWritable(t *testing.T) {
 }
 
 func TestInjectedFailureKeepsItsFaultAndSteps(t *testing.T) {
+	testenv.Long(t)
 	text := strings.Replace(racy, "state B/o-0=STOPPED", "writable B/o-0", 1)
 	text = strings.Replace(text, " within 10s", "", 1) + "expect leader B/o-0=b0\n"
 	RunText(t, text, Seeds(3))

@@ -107,6 +107,7 @@ func TestSmallChangeOfAnInputIsSmall(t *testing.T) {
 }
 
 func TestShortInputsReachEveryPartOfARun(t *testing.T) {
+	testenv.Long(t)
 	z := hardenedFuzzer(t, faults.Swarm)
 	unedited, _, err := mutate.Edit(z.trialOf(t, numberOf(3), nil).scenario, runner.Options{}, nil, faults.Swarm)
 	must(t, err)

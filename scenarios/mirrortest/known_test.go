@@ -12,6 +12,7 @@ import (
 )
 
 func TestAllowKnownPassesAndNamesAFinding(t *testing.T) {
+	testenv.Long(t)
 	r := &recorder{TB: t}
 	result := RunNamed(r, "two-way-patterns", Protocol("aligned"), AllowKnown())
 	if !result.Violated() || !strings.Contains(r.log.String(), "two-way-patterns: 1 run") {

@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
@@ -60,11 +61,13 @@ func TestLeaderInAWrittenScenario(t *testing.T) {
 
 //test:race
 func TestLeaderInASweep(t *testing.T) {
+	testenv.Long(t)
 	Sweep(t, faults.Swarm, Leader(leader.NewReference), Seeds(5))
 	Sweep(t, faults.Swarm, Leader(newHasty), WantViolation("read-only"))
 }
 
 func TestLeaderUnderRapid(t *testing.T) {
+	testenv.Long(t)
 	under := func(option Option) func(*rapid.T) {
 		return func(t *rapid.T) { Run(t, Scenarios(faults.Swarm).Draw(t, "scenario"), option) }
 	}
@@ -83,6 +86,7 @@ func FuzzReferenceLeader(f *testing.F) {
 
 // A fuzz target cannot be expected to fail, so this checks the seed corpus as Fuzz does.
 func TestLeaderFromAFuzzSeed(t *testing.T) {
+	testenv.Long(t)
 	wantHastyReport(t, failureOf(t, func(r *recorder) {
 		z := newFuzzer(r, faults.Swarm, Leader(newHasty))
 		for seed := range uint64(defaultFuzzSeeds) {
@@ -92,6 +96,7 @@ func TestLeaderFromAFuzzSeed(t *testing.T) {
 }
 
 func TestLeaderIsToldTheRevision(t *testing.T) {
+	testenv.Long(t)
 	for revision, want := range map[string]string{"": "start-stop", "aligned": "aligned"} {
 		var got string
 		RunFile(t, failback, Protocol(revision), Leader(func(rules kip1279.Revision) leader.Machine {
@@ -147,6 +152,7 @@ func (m withoutAborts) Step(in leader.Input) leader.Output {
 }
 
 func TestAllowKnownTellsTheLeaderFromTheText(t *testing.T) {
+	testenv.Long(t)
 	text := Protocol("start-stop")
 	RunNamed(t, "E2-group", Leader(leader.NewKIP), text, AllowKnown())
 

@@ -14,8 +14,6 @@ import (
 
 // TestOutsideModule runs usage_test.go and the README's code in new modules. It needs no network: dependencies come from the module
 // cache, and git rewrites the URL to a local repository and allows no other protocol.
-//
-//test:slow
 func TestOutsideModule(t *testing.T) {
 	testenv.Long(t)
 	root, err := filepath.Abs("../..")

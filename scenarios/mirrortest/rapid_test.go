@@ -9,11 +9,13 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
 )
 
 func TestRapidFailurePrintsTheMinimizedScenario(t *testing.T) {
+	testenv.Long(t)
 	setFlag(t, "rapid.nofailfile", "true")
 	setFlag(t, "rapid.shrinktime", "1ms")
 	drawn := func(option Option) func(*rapid.T) {

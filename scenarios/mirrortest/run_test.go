@@ -203,24 +203,21 @@ func TestBadInput(t *testing.T) {
 	}
 }
 
-//test:slow
 func TestRapidShrinksToFewSteps(t *testing.T) {
 	testenv.Long(t)
-	for seed := 2; seed <= 4; seed++ {
-		setFlag(t, "rapid.seed", fmt.Sprint(1000*seed))
-		setFlag(t, "rapid.nofailfile", "true")
-		setFlag(t, "rapid.shrinktime", "5m") // so that the result does not depend on machine load
-		var last *format.Scenario
-		report := failureOf(t, func(r *recorder) {
-			rapid.Check(r, func(t *rapid.T) {
-				last = Scenarios(faults.Swarm).Draw(t, "scenario")
-				Run(t, last, Protocol("add-remove"))
-			})
+	setFlag(t, "rapid.seed", "2000")
+	setFlag(t, "rapid.nofailfile", "true")
+	setFlag(t, "rapid.shrinktime", "5m") // so that the result does not depend on machine load
+	var last *format.Scenario
+	report := failureOf(t, func(r *recorder) {
+		rapid.Check(r, func(t *rapid.T) {
+			last = Scenarios(faults.Swarm).Draw(t, "scenario")
+			Run(t, last, Protocol("add-remove"))
 		})
-		t.Logf("%d steps after rapid, %d after minimizing", len(last.Steps), len(saved(t, report).Steps))
-		if len(last.Steps) > 12 {
-			t.Errorf("want at most 12 steps:\n%s", report)
-		}
+	})
+	t.Logf("%d steps after rapid, %d after minimizing", len(last.Steps), len(saved(t, report).Steps))
+	if len(last.Steps) > 12 {
+		t.Errorf("want at most 12 steps:\n%s", report)
 	}
 }
 

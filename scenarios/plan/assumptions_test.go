@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 )
 
@@ -262,6 +263,7 @@ func checkOneScreen(t *testing.T, r *PlanReport, most int) {
 }
 
 func TestGoExplainsRisksWithoutViolated(t *testing.T) {
+	testenv.Long(t)
 	o := Options{Start: 56, Count: 16, Level: faults.Light, AdvisoryRisks: true}
 	r := answered(t, edited(t, drainedFailover), o)
 	checkOneScreen(t, r, 25)

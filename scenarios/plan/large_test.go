@@ -112,10 +112,8 @@ func TestClassesGiveTheSameAnswers(t *testing.T) {
 }
 
 func TestManyPartitionsAndGroups(t *testing.T) {
-	n := 6000
-	if testing.Short() {
-		n = 600
-	}
+	testenv.Long(t)
+	const n = 6000
 	r := answered(t, parsed(t, "large.yaml", largePlan(n, false)), Options{Count: 1})
 	lost := r.Answers[Lost].Items
 	if r.Simulated > 6 || len(lost) != n || len(r.Answers[Groups].Items) != 20*n {

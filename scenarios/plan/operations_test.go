@@ -221,6 +221,7 @@ func numberedList(n int, form string) string {
 
 // Each plan has a fact that could have no effect. Its twin must get a GO.
 func TestUnusableFactsAreRefused(t *testing.T) {
+	testenv.Long(t)
 	const config = "east: {min.insync.replicas: 2"
 	for want, c := range map[string]struct{ file, old, refused, twin string }{
 		":25: \"payments-0\": this rate would have no effect": {

@@ -3,9 +3,12 @@ package plan
 import (
 	"slices"
 	"testing"
+
+	"mirrorsim/cmd/dev/testenv"
 )
 
 func TestUnreadRecordsExpire(t *testing.T) {
+	testenv.Long(t)
 	const move = "  - move-groups: {groups: batch, to: west}\n"
 	const compacted = "retention.ms: 86400000, cleanup.policy: compact"
 	keeps := func(cluster, configs string) []string {

@@ -34,6 +34,7 @@ func withMirrorFact(fact string) []string {
 }
 
 func TestPlansThatHarmClientsAndTheirTwins(t *testing.T) {
+	testenv.Long(t)
 	const (
 		stop     = "  - stop: {mirror: out}\n"
 		drain    = "  - stop-producers: app\n  - wait-for-lag: {mirror: out}\n"
@@ -220,6 +221,7 @@ func TestSizeLimits(t *testing.T) {
 
 // Each plan leaves out a step or a fact, and must be UNKNOWN. Its twin has it, and must get a GO.
 func TestIncompletePlansAndTheirTwins(t *testing.T) {
+	testenv.Long(t)
 	const (
 		stop   = "  - stop: {mirror: out}\n  - wait-for-state: {mirror: out, state: STOPPED}\n"
 		move   = "  - move-producers: {to: west}\n"

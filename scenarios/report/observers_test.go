@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/diagnose"
@@ -42,6 +43,7 @@ func checkObserved(t *testing.T, s *format.Scenario, o runner.Options) {
 func sameProblem(a, b runner.Problem) bool { return a.Group == b.Group && a.Identity == b.Identity }
 
 func TestObserversChangeNoHash(t *testing.T) {
+	testenv.Long(t)
 	for seed := range uint64(6) {
 		checkObserved(t, generate.Generate(seed, faults.Swarm), runner.Options{}.WithLevel(seed, faults.Swarm))
 	}

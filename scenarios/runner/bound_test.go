@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/internal/testcase"
@@ -119,6 +120,7 @@ func warnsOfWrites(r *diagnose.Diagnosis) bool {
 }
 
 func TestAProcessorWithoutItsOutputBacksOff(t *testing.T) {
+	testenv.Long(t)
 	r := runBounded(t, boundInput(t, "missing-output-loop"), runner.Options{})
 	if r.Verdict() != "holds" || r.Skipped < r.Virtual*9/10 || !warnsOfWrites(r) {
 		t.Errorf("verdict %s, skipped %v of %v, warnings %v", r.Verdict(), r.Skipped, r.Virtual, r.Warnings)

@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
@@ -67,6 +68,7 @@ func mustRun(t *rapid.T, s *format.Scenario, o Options) *Result {
 }
 
 func TestSkippingChangesNoVerdict(t *testing.T) {
+	testenv.Long(t)
 	runs, skipping := 0, 0
 	rapid.Check(t, func(t *rapid.T) {
 		s, o := withLongWait(t)
@@ -84,6 +86,7 @@ func TestSkippingChangesNoVerdict(t *testing.T) {
 }
 
 func TestSeededRunsWithSkipsReplayExactly(t *testing.T) {
+	testenv.Long(t)
 	runs, skipping := 0, 0
 	rapid.Check(t, func(t *rapid.T) {
 		s, o := withLongWait(t)
@@ -104,6 +107,7 @@ func TestSeededRunsWithSkipsReplayExactly(t *testing.T) {
 
 // In each outage something is retried without effect. The steps after it must find what they would find if every retry were simulated.
 func TestSkippingRetriesChangesNoVerdict(t *testing.T) {
+	testenv.Long(t)
 	const head = "cluster A brokers=2\ncluster B brokers=3\ntopic t on A partitions=1 replicas=2\nclient p producer on A\n" +
 		"client g group on A\nmirror m from A to B\nproduce p A/t-0 2\nconsume g A/t\nstart t in m\n"
 	const mirroring = "until same-log A/t B/t\n"

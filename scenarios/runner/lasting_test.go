@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/record"
@@ -73,6 +74,7 @@ func TestRunFollowsAnOutageThatFails(t *testing.T) {
 }
 
 func TestOnlySwarmSeedsTryOutages(t *testing.T) {
+	testenv.Long(t)
 	hardened, err := runner.Choose(&format.Scenario{}, "hardened", nil)
 	if err != nil {
 		t.Fatal(err)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/testcase"
 	"mirrorsim/scenarios/runner"
@@ -35,6 +36,7 @@ func deadSource(topics, partitions int) string {
 }
 
 func TestALargerTopologyTakesOnlyAFewMoreRuns(t *testing.T) {
+	testenv.Long(t)
 	minimize := func(topics, partitions int) *Shrunk {
 		x, err := Shrink(t.Context(), mustParse(t, deadSource(topics, partitions)), ShrinkOptions{})
 		if err != nil {

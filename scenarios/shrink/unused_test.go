@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"mirrorsim/checkers"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
@@ -17,6 +18,7 @@ import (
 
 // An unused cluster goes even if it holds a copy of the failing topic, owns the topic id, or the run budget is used up.
 func TestUnusedClustersAndClientsAreDropped(t *testing.T) {
+	testenv.Long(t)
 	var text strings.Builder
 	text.WriteString(`scenario unused
 cluster C brokers=1

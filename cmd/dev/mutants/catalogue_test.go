@@ -37,8 +37,6 @@ const unchanged = "unchanged"
 // The catalogue is a conformance suite for the KIP's text: a mutant of the rules that changes the history of a test case under a
 // revision fails `mirrorsim scenarios verify --allow-known` under that revision. No unit test takes part.
 // A mutant that takes three times as long as the whole catalogue is logged as timed out, and counts neither as killed nor as alive.
-//
-//test:slow
 func TestCatalogueKillsTheRulesMutants(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it runs the test cases once per mutant")

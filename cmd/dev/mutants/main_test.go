@@ -344,8 +344,6 @@ func answers(t *testing.T, c *exec.Cmd) (list []map[string]any) {
 
 // The rewritten model without a mutant makes the histories that the model makes, and with one it does not: what the whole rests
 // on.
-//
-//test:slow
 func TestLaboratory(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it builds the program twice")

@@ -12,8 +12,6 @@ import (
 )
 
 // The tests of model/kip1279 specify its rules without the simulator: they kill every mutant that EQUIVALENT.txt does not explain.
-//
-//test:slow
 func TestRulesKillTheirOwnMutants(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it runs the package's tests once per mutant")

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/diagnose/warnings"
 )
 
@@ -20,6 +21,7 @@ func edited(t *testing.T, name, old, replacement string) string {
 }
 
 func TestAReadCommittedGroupMissesNoAbortedRecord(t *testing.T) {
+	testenv.Long(t)
 	const abort, write = "abort tx\n", "produce tx west/orders-0 1\n"
 	for name, c := range map[string]struct {
 		old, replacement string

@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/internal/testcase"
@@ -58,6 +59,7 @@ func TestAStepThatHangsOrIsRefusedListsTheFaultsInForce(t *testing.T) {
 }
 
 func TestOnlyAFaultThatStillLastsIsListed(t *testing.T) {
+	testenv.Long(t)
 	const lasting = "fault crash west-c0"
 	for steps, want := range map[string]bool{
 		"fault crash east2":                                              true,
@@ -135,6 +137,7 @@ func TestAStopWhileTheSourceLeaderIsFrozen(t *testing.T) {
 }
 
 func TestAStopInARetryGetsTheDeadSourceWarning(t *testing.T) {
+	testenv.Long(t)
 	const deadLeader = "fault crash east-c0\nfault crash east0\n"
 	for faults, want := range map[string]bool{
 		deadLeader + "wait 1s\n":                      true,

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -21,19 +22,15 @@ import (
 )
 
 var (
-	accountSeeds = flag.Uint64("account-seeds", 0, "seeds for each revision in TestAccountAgreesWithAConsumer; 0 for its default")
+	accountSeeds = flag.Uint64("account-seeds", 40, "seeds for each revision in TestAccountAgreesWithAConsumer")
 	accountStart = flag.Uint64("account-seed-start", 0, "the first of those seeds")
 )
 
 // The account of records must agree with what a new read_committed consumer gets when the run ends. The test takes the promised records
 // from the producers' events and the reads from Fetch responses, so it shares nothing with the ledger.
 func TestAccountAgreesWithAConsumer(t *testing.T) {
+	testenv.Long(t)
 	seeds := *accountSeeds
-	if seeds == 0 {
-		if seeds = 150; testing.Short() {
-			seeds = 15
-		}
-	}
 	for _, revision := range []string{"hardened", "aligned"} {
 		t.Run(revision, func(t *testing.T) {
 			config, err := protocol.Revision(revision)

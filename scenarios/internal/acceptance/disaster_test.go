@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -22,6 +23,7 @@ func twoDays(t testing.TB, stay string) string {
 }
 
 func TestClocksDecideTheLoss(t *testing.T) {
+	testenv.Long(t)
 	const clicks = "6 records of east/clicks-0 (offsets 10-15) removed by retention or DeleteRecords before being mirrored to west"
 	for name, want := range map[string][]string{
 		"offsets-expire":                         {"billing has read 10 records", "5 records of west/orders-0 skipped by group billing"},
@@ -96,6 +98,7 @@ func TestAStandbyWithAShorterRetentionCopiesEachRecordOnce(t *testing.T) {
 }
 
 func TestALongStayIsMostlySkipped(t *testing.T) {
+	testenv.Long(t)
 	for _, stay := range []string{"2d", "30d"} {
 		r := runText(t, twoDays(t, stay))
 		if simulated := r.Virtual - r.Skipped; r.Violated() || simulated > 60*id.Minute {

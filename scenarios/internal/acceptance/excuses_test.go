@@ -8,6 +8,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/internal/testcase"
 	"mirrorsim/scenarios/runner"
@@ -79,6 +80,7 @@ fault heal b3`
 )
 
 func TestOnlyRelatedDamageExcusesAnAbortedRead(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range []struct {
 		name, steps string
 		want        property.Status

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/diagnose"
@@ -170,6 +171,7 @@ var alignedFlaws = map[string]struct {
 }
 
 func TestAPlannedSwitchAndItsFailbackFinishWhileOneBrokerKeepsItsFault(t *testing.T) {
+	testenv.Long(t)
 	for _, fault := range survivable {
 		for _, victim := range allBrokers {
 			if fault.idleOnly && victim[1] != '2' {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -39,6 +40,7 @@ func optionsUnder(t *testing.T, revision string, l *protocol.Leader) runner.Opti
 // A change to only one of hardened's two Go leaders shows in one column of the golden file. It is then either a mistake, or has yet
 // to be made in the other.
 func TestSameInputSameHashUnderBothLeaders(t *testing.T) {
+	testenv.Long(t)
 	const file, seeds = "testdata/hardened.golden", 20
 	var b strings.Builder
 	fmt.Fprintf(&b, "%-10s %-16s %s\n", "swarm seed", "built-in", "reference")

@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/diagnose"
@@ -25,6 +26,7 @@ func withLastingFault(answer uint32) string {
 func onTheSourceLeader(fault faults.LastingKind) uint32 { return uint32(faults.LastingKinds+fault) + 1 }
 
 func TestAForkWithALastingFaultIsJudgedAndLeavesTheRunAlone(t *testing.T) {
+	testenv.Long(t)
 	hardened := design{revision: "hardened"}
 	withoutFork, _, _ := strings.Cut(withLastingFault(1), "choose")
 	want := hardened.requirePass(t, withoutFork).Hash
@@ -74,6 +76,7 @@ func TestAForkWithALastingFaultFailsOverAndBack(t *testing.T) {
 }
 
 func TestAFailingForkMinimizesToOrdinarySteps(t *testing.T) {
+	testenv.Long(t)
 	cached := design{revision: "hardened", sets: []string{"source-leader=cached"}}
 	text := withLastingFault(onTheSourceLeader(faults.LastingLostController))
 	r := cached.run(t, text)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/protocol"
 )
 
@@ -20,6 +21,7 @@ func syncedDesigns() []design {
 }
 
 func TestOnlyASyncedMirrorLeavesAFencedSourceLeader(t *testing.T) {
+	testenv.Long(t)
 	for _, name := range []string{"mirror-follows-a-deposed-leader", "mirror-follows-a-fenced-source-leader"} {
 		text := lastingScenario(t, name)
 		for _, d := range syncedDesigns() {
@@ -57,6 +59,7 @@ const withinThreeSyncs = " within 3m\n"
 
 // Whichever broker the first sync asks, it is the fenced one in one of these runs.
 func TestTheMirrorCatchesUpWhicheverBrokerASyncAsks(t *testing.T) {
+	testenv.Long(t)
 	for _, source := range []string{"brokers=3", "brokers=3 unmodified"} {
 		for leader := range 3 {
 			text := strings.Replace(fenced(leader), "brokers=3", source, 1) + "until hw B/t-0=8" + withinThreeSyncs
@@ -71,6 +74,7 @@ func TestTheMirrorCatchesUpWhicheverBrokerASyncAsks(t *testing.T) {
 
 // The sync at 60 s or the one at 120 s finds the new leader. The requests fall before, within and after each round trip.
 func TestAPauseOrAStopCanMeetTheSync(t *testing.T) {
+	testenv.Long(t)
 	for _, sync := range []int{60_000, 120_000} {
 		for _, offset := range []int{-10, 10, 39, 45, 300, 600} {
 			at := fmt.Sprintf("at %dms ", sync+offset)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/assess"
@@ -50,6 +51,7 @@ func runStrictly(t *testing.T, s *format.Scenario) *diagnose.Diagnosis {
 
 // Each runbook has a twin that differs only in what the clock depends on, and that has the other result.
 func TestClocksDecideARunbook(t *testing.T) {
+	testenv.Long(t)
 	const passes = ""
 	for _, c := range []struct {
 		name  string
@@ -117,6 +119,7 @@ func hintedRuns(t *testing.T, name string, seeds int) []*assess.Run {
 }
 
 func TestAFailureThatNeedsAPhaseIsFoundAndSaysSo(t *testing.T) {
+	testenv.Long(t)
 	for name, timer := range map[string]string{"retention-phase": "retention check on west", "sync-phase": "metadata sync on west"} {
 		checks := hintedRuns(t, name, 5)
 		if checks[0].Problem != "" {
@@ -135,6 +138,7 @@ func TestAFailureThatNeedsAPhaseIsFoundAndSaysSo(t *testing.T) {
 }
 
 func TestAFailureUnderEveryPhaseBlamesNone(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range hintedRuns(t, "horizon-raised", 2) {
 		if c.Problem == "" || strings.Contains(c.Problem, "timer") {
 			t.Errorf("%s: %q", c.Command, c.Problem)

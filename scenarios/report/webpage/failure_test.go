@@ -204,6 +204,7 @@ func TestOpensAtAnUnmetExpectation(t *testing.T) {
 }
 
 func TestPageNamesTheFinding(t *testing.T) {
+	testenv.Long(t)
 	s := builtIn(t, "abort-that-failed")
 	for revision, named := range map[string]bool{"aligned": true, "hardened": false} {
 		d, err := runner.Choose(s, revision, nil)

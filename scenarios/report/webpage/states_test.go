@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/generate"
@@ -17,6 +18,7 @@ import (
 // The page reads only what it has marked as stale. After each step, it must have what a fresh reading gives. Only a wait may lag,
 // because a timer can change it without an event.
 func TestStoredStatesEqualAFreshReading(t *testing.T) {
+	testenv.Long(t)
 	for seed := range uint64(12) {
 		s := generate.Generate(seed, faults.Swarm)
 		o := options(t, s, "aligned").WithLevel(seed, faults.Swarm)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/assert"
 	"mirrorsim/model/kip1279"
@@ -50,6 +51,7 @@ func under(l protocol.Leader) *runner.Design {
 var inProcess = protocol.Leader{New: func(rules kip1279.Revision) leader.Machine { return leader.NewReference(rules) }}
 
 func TestSameHistoryAsInProcess(t *testing.T) {
+	testenv.Long(t)
 	p := startFake(t, "none", "", patient)
 	compare := func(s *format.Scenario, o runner.Options) {
 		t.Helper()

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -183,6 +184,7 @@ func TestOnlyTheStepAtWhichBuildsPartIsDecisive(t *testing.T) {
 }
 
 func TestLostStops(t *testing.T) {
+	testenv.Long(t)
 	m := must(modelOf("start t in toB; stop t in toB; wait 1s"))
 	for states, want := range map[string]int{"STOPPED STOPPED STOPPED": 0, "STOPPING STOPPING STOPPED": 0, "FAILED STOPPING": 0,
 		"STOPPED FAILED STOPPED": 1, "STOPPED FAILED": 1, "MIRRORING MIRRORING MIRRORING": 1} {

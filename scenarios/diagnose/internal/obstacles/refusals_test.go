@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/internal/testcase"
@@ -69,6 +70,7 @@ var stateCases = map[string]stateCase{
 }
 
 func TestEachRequestInEachState(t *testing.T) {
+	testenv.Long(t)
 	for _, revision := range []string{"aligned", "start-stop", "hardened"} {
 		for name, c := range stateCases {
 			t.Run(revision+"/"+name, func(t *testing.T) {
@@ -103,6 +105,7 @@ func (c stateCase) check(t *testing.T, lines []string, w warnings.Warning) {
 
 // Under a seed, the state can change while the refusal is on its way.
 func TestAnEarlyStopUnderSeeds(t *testing.T) {
+	testenv.Long(t)
 	refused := 0
 	for _, revision := range []string{"aligned", "start-stop"} {
 		lines := script(revision, topology, backlog, start, stop)

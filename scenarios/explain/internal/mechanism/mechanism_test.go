@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -35,6 +36,7 @@ func occurredIn(t *testing.T, s *format.Scenario, w *format.Wrong) (names []stri
 }
 
 func TestEachFindingsScenarioHasItsEvidence(t *testing.T) {
+	testenv.Long(t)
 	for _, file := range findings.All() {
 		s, err := file.Scenario()
 		if err != nil {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -194,6 +195,7 @@ var otherCausesOfLimits = map[string][]otherCause{
 }
 
 func TestEachLimitRefusesAnotherCause(t *testing.T) {
+	testenv.Long(t)
 	for _, limit := range limits {
 		if len(otherCausesOfLimits[limit.Name]) == 0 {
 			t.Errorf("%s has no case with another cause", limit.Name)

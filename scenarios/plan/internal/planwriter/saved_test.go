@@ -13,6 +13,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/plan"
 )
 
@@ -221,6 +222,7 @@ func TestLeaderlessSource(t *testing.T) {
 }
 
 func TestEligibleReplicas(t *testing.T) {
+	testenv.Long(t)
 	mirror := func(columns string) plan.ImportOptions {
 		return saved(t, "leaderless-source", "PAUSED", edit{"east/topics.txt", "Leader: none", "Leader: 2"},
 			edit{"east/earliest.txt", "", "orders:0:0\n"}, edit{"east/latest.txt", "", "orders:0:800\n"},

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/storedseed"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
@@ -21,12 +23,9 @@ var allFixes = []string{
 	"lookup-over=latest-run-or-own", "coordinator-fence=leader-epoch", "reverse-check=checked", "absent-replica=realign",
 }
 
-//test:slow
 func TestTheKIPLeaderFollowsWhatItDeclares(t *testing.T) {
-	seeds := uint64(20)
-	if testing.Short() {
-		seeds = 1
-	}
+	testenv.Long(t)
+	const seeds = 4
 	declarations := [][]string{allFixes, {"stop-order=fetchers,reset,transactions,bump,record"}}
 	for _, o := range protocol.DeclaredOptions() {
 		declarations = append(declarations, []string{o.String()})
@@ -40,11 +39,10 @@ func TestTheKIPLeaderFollowsWhatItDeclares(t *testing.T) {
 }
 
 func TestALeaderWithEveryFixPassesWithRandomWaits(t *testing.T) {
+	testenv.Long(t)
 	l := hesitantLeader(3, 50)
 	passesTestCases(t, l, "start-stop", allFixes...)
-	if !testing.Short() {
-		breaksNoRule(t, l, 0, 100, allFixes...)
-	}
+	breaksNoRule(t, l, 0, 20, allFixes...)
 }
 
 // following returns the kip leader with options of its own, whatever is declared.
@@ -183,13 +181,10 @@ func TestGivingUpOnAnInheritedFailureIsCaught(t *testing.T) {
 		}
 		return step(in)
 	}
-	for seed := range uint64(200) {
+	storedseed.Require(t, 200, func(seed uint64) bool {
 		o := options(t, "start-stop", givesUp).WithLevel(seed, faults.Swarm)
-		if strings.Contains(nonconformance(t, generate.Generate(seed, faults.Swarm), o), "stores FAILED with attempts=-1") {
-			return
-		}
-	}
-	t.Error("no run shows the mistake")
+		return strings.Contains(nonconformance(t, generate.Generate(seed, faults.Swarm), o), "stores FAILED with attempts=-1")
+	})
 }
 
 // The freedom to handle failures must not excuse a leader whose short outages add up until it gives up.

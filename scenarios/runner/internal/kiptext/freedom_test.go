@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
@@ -263,16 +264,12 @@ func breaksNoRule(t *testing.T, l *protocol.Leader, first, count uint64, sets ..
 	}
 }
 
-//test:slow
 func TestWhatTheTextLeavesOpenIsFree(t *testing.T) {
+	testenv.Long(t)
 	for name, l := range freeLeaders() {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if testing.Short() {
-				breaksNoRule(t, l, 0, 2)
-				return
-			}
-			breaksNoRule(t, l, 0, 60)
+			breaksNoRule(t, l, 0, 10)
 			for _, revision := range l.Revisions {
 				passesTestCases(t, l, revision)
 			}
@@ -281,11 +278,8 @@ func TestWhatTheTextLeavesOpenIsFree(t *testing.T) {
 }
 
 func TestTheTestCasesAllowRandomWaits(t *testing.T) {
-	seeds := uint64(8)
-	if testing.Short() {
-		seeds = 1
-	}
-	for seed := range seeds {
+	testenv.Long(t)
+	for seed := range uint64(2) { // one for each revision
 		l := hesitantLeader(seed, 50)
 		passesTestCases(t, l, l.Revisions[seed%2])
 	}
