@@ -25,7 +25,7 @@ JAVA_LEADER   := java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData 
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
 .DEFAULT_GOAL := help
-.PHONY: help generate fuzz fuzz-hardened build install dist run sweep compare reach explore soak proposal proof score mutants quick test test-long test-rest java-leader conformance lint bench bench-scale bench-search bench-speed pgo long race
+.PHONY: help generate fuzz fuzz-hardened build install dist run sweep compare reach explore soak proposal proof score mutants test test-long java-leader conformance lint bench bench-scale bench-search bench-speed pgo long race
 
 help: ## print this list
 	@awk -F ':.*## ' '/^[a-z-]+:/ { printf "make %-13s %s\n", $$1, $$2 }' Makefile
@@ -84,12 +84,7 @@ mutants: ## test 300 mutations of model/, or all with ALL=1; resumes from mutant
 	go run ./cmd/dev/mutants $(if $(ALL),-all) $(ARGS)
 
 # The compiler and the tests spend about a fifth of their time in the garbage collector at Go's default of 100.
-quick test test-long test-rest race: export GOGC ?= 400
-
-quick: ## the inner loop: test model, sim, faults and checkers, the built-in cases and a sample of the corpus
-	go test ./model/... ./sim/... ./faults/... ./checkers/...
-	go run ./cmd/mirrorsim scenarios verify
-	go test ./scenarios/internal/acceptance -run '^TestCorpus$$'
+test test-long race: export GOGC ?= 400
 
 # In this repository go test defaults to -short and a fixed rapid seed (cmd/dev/testenv). RAPID_SEED=0 draws a fresh seed.
 # The timeout is only for a test that hangs. A busy machine can reach Go's default of 10 minutes.
@@ -97,16 +92,17 @@ quick: ## the inner loop: test model, sim, faults and checkers, the built-in cas
 test: ## run the quick tests, as a plain go test ./... does
 	go test -vet=off -timeout 60m ./...
 
-test-long: ## run every test, including the slow suites (some need Chromium, or Java 17 and Maven)
+test-long: ## run every test (some need Chromium, or Java 17 and Maven)
 	go test -short=false -timeout 60m ./...
 
-test-rest: ## run what test-long adds to test, except the tests that are marked //test:slow
-	tests=$$(go run ./cmd/dev/picktests long) && go test -short=false -timeout 60m $$tests
-
-generate: ## rewrite the generated pages, golden files and the simulation version
+generate: ## rewrite the generated pages, golden files and the simulation version, and replace stale stored seeds
 	go generate ./...
 	go test $$(grep -rl --include='*_test.go' 'flag.Bool("update"' . | xargs -n1 dirname) -short=false -update \
 		-run 'Page|Stories|SameInputSameHash|ReportLayout|RewrittenCode|EvidenceIsPinned|Transcripts'
+	@status=0; for file in $$(find . -path '*/testdata/seeds.txt'); do \
+		tests=$$(sed 's|[/ ].*||' "$$file" | sort -u | paste -s -d '|' -); \
+		go test "$${file%/testdata/*}" -short=false -timeout 60m -run "^($$tests)\$$" -find-seeds || status=1; \
+	done; exit $$status
 
 fuzz-hardened: ## fuzz the hardened revision for FUZZTIME=10s (prefer a count, such as 2000x); faster, as it instruments only model/
 	go test -c -o bin/fuzz.test -gcflags='mirrorsim/model/...=-d=libfuzzer' ./scenarios/mirrortest
@@ -162,4 +158,4 @@ long: ## explore every finding at full depth, and benchmark a run of ten million
 # MIRRORSIM_RACE keeps a long test from skipping itself. -short stays on, so a test that has two sizes takes the smaller one.
 # A worker pool defaults to GOMAXPROCS workers, so -cpu gives it several on any machine.
 race: ## run the tests that are marked //test:race under the race detector (needs a C compiler)
-	tests=$$(go run ./cmd/dev/picktests race) && MIRRORSIM_RACE=1 go test -race -cpu 4 -timeout 30m $$tests
+	tests=$$(go run ./cmd/dev/picktests) && MIRRORSIM_RACE=1 go test -race -cpu 4 -timeout 30m $$tests

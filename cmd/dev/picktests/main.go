@@ -10,13 +10,8 @@ import (
 	"strings"
 )
 
-var suites = map[string]func(*module) []symbol{
-	"long": longTests,
-	"race": raceTests,
-}
-
 func main() {
-	line, err := goTestArguments(os.DirFS("."), os.Args[1:])
+	line, err := goTestArguments(os.DirFS("."))
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "picktests:", err)
 		os.Exit(2)
@@ -24,22 +19,19 @@ func main() {
 	fmt.Println(line)
 }
 
-// goTestArguments returns the -run flag and the packages of the suite that args names. An empty suite is an error, because it would pass.
-func goTestArguments(root fs.FS, args []string) (string, error) {
-	if len(args) != 1 || suites[args[0]] == nil {
-		return "", errors.New("want one argument: long or race")
-	}
-	m, err := readModule(root)
+// goTestArguments returns the -run flag and the packages of the marked tests. Finding none is an error, because an empty run would pass.
+func goTestArguments(root fs.FS) (string, error) {
+	tests, err := markedTests(root)
 	if err != nil {
 		return "", err
 	}
+	if len(tests) == 0 {
+		return "", errors.New("no test is marked " + raceMark)
+	}
 	names, packages := map[string]bool{}, map[string]bool{}
-	for _, test := range suites[args[0]](m) {
+	for _, test := range tests {
 		names[test.name] = true
 		packages[test.pkg] = true
-	}
-	if len(names) == 0 {
-		return "", fmt.Errorf("the %s suite has no test", args[0])
 	}
 	return fmt.Sprintf("-run=^(%s)$ %s", joinSorted(names, "|"), joinSorted(packages, " ")), nil
 }

@@ -13,36 +13,30 @@ import (
 
 const modulePath = "mirrorsim"
 
-// mark is a line in the doc comment of a test.
-type mark string
-
-const (
-	raceMark mark = "//test:race"
-	slowMark mark = "//test:slow"
-)
+// raceMark is a line in the doc comment of a test.
+const raceMark = "//test:race"
 
 var (
 	testName = regexp.MustCompile(`^(Test|Fuzz|Example)`)
 	// likeAMark also matches a misspelled mark, which would otherwise be ignored.
-	likeAMark = regexp.MustCompile(`^//test:|^// +test: *(race|slow)`)
+	likeAMark = regexp.MustCompile(`^//test:|^// +test: *race`)
 )
 
-// symbol is a package-level name. A package shares its symbols with its external tests, and a method is a part of its type.
-type symbol struct {
+// markedTest is a test function that has raceMark.
+type markedTest struct {
 	pkg  string // the import path
 	name string
 }
 
-// module is what the suites need to know about the source. It ignores build constraints.
-type module struct {
-	tests  []symbol
-	marked map[mark][]symbol   // the tests that have each mark
-	users  map[symbol][]symbol // the declarations that mention each symbol
-}
-
-func readModule(root fs.FS) (*module, error) {
-	m := &module{marked: map[mark][]symbol{}, users: map[symbol][]symbol{}}
-	return m, walkSources(root, m.addFile)
+// markedTests returns the marked tests of a module. It ignores build constraints.
+func markedTests(root fs.FS) ([]markedTest, error) {
+	var tests []markedTest
+	err := walkSources(root, func(name string, text []byte) error {
+		inFile, err := markedTestsOfFile(name, text)
+		tests = append(tests, inFile...)
+		return err
+	})
+	return tests, err
 }
 
 // walkSources calls visit for each Go file that the pattern ./... covers.
@@ -71,38 +65,29 @@ func walkSources(root fs.FS, visit func(name string, text []byte) error) error {
 
 func packageOf(file string) string { return path.Join(modulePath, path.Dir(file)) }
 
-func (m *module) addFile(name string, text []byte) error {
+func markedTestsOfFile(name string, text []byte) ([]markedTest, error) {
 	positions := token.NewFileSet()
 	file, err := parser.ParseFile(positions, name, text, parser.ParseComments|parser.SkipObjectResolution)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	pkg := packageOf(name)
-	names := newScope(pkg, file)
-	testOfDoc := map[*ast.CommentGroup]symbol{}
+	testOfDoc := map[*ast.CommentGroup]markedTest{}
 	for _, decl := range file.Decls {
-		for _, used := range names.mentionedIn(decl) {
-			for _, user := range declaredBy(decl) {
-				m.users[used] = append(m.users[used], symbol{pkg, user})
-			}
-		}
 		if f, ok := decl.(*ast.FuncDecl); ok && isTest(name, f) {
-			test := symbol{pkg, f.Name.Name}
-			m.tests = append(m.tests, test)
-			testOfDoc[f.Doc] = test
+			testOfDoc[f.Doc] = markedTest{packageOf(name), f.Name.Name}
 		}
 	}
+	var marked []markedTest
 	for _, group := range file.Comments {
 		for _, comment := range group.List {
-			line := mark(comment.Text)
-			if test, ok := testOfDoc[group]; ok && (line == raceMark || line == slowMark) {
-				m.marked[line] = append(m.marked[line], test)
+			if test, ok := testOfDoc[group]; ok && comment.Text == raceMark {
+				marked = append(marked, test)
 			} else if likeAMark.MatchString(comment.Text) {
-				return fmt.Errorf("%s: want exactly %s or %s, in the doc comment of a test", positions.Position(comment.Pos()), raceMark, slowMark)
+				return nil, fmt.Errorf("%s: want exactly %s, in the doc comment of a test", positions.Position(comment.Pos()), raceMark)
 			}
 		}
 	}
-	return nil
+	return marked, nil
 }
 
 func isTest(file string, f *ast.FuncDecl) bool {

@@ -116,7 +116,7 @@ func (c *checker) makeTargets() {
 
 var required = map[string][]string{
 	"README.md": {"make run", "make test"},
-	".ci/run":   {"make lint\n", "make test\n", "make test-rest\n", "make race\n"},
+	".ci/run":   {"make lint\n", "make test\n", "make test-long\n", "make race\n"},
 	"go.mod":    {"pgregory.net/rapid v", "github.com/google/go-cmp v", "github.com/anishathalye/porcupine v", "go.uber.org/goleak v"},
 }
 

@@ -8,9 +8,9 @@ import (
 
 // TestCheck adds one file to a repository that follows every rule.
 func TestCheck(t *testing.T) {
-	const makefile = "run: ## r\nlint: ## l\ncompat: ## c\ntest: ## t\ntest-rest: ## t\nrace: ## r\n"
+	const makefile = "run: ## r\nlint: ## l\ncompat: ## c\ntest: ## t\ntest-long: ## t\nrace: ## r\n"
 	for _, c := range []struct{ file, text, want string }{
-		{"docs/a.md", "[x](b.md) [x](../go.mod) [x](https://x.y/z#a) `[x](none.md)` `make test-rest`", ""},
+		{"docs/a.md", "[x](b.md) [x](../go.mod) [x](https://x.y/z#a) `[x](none.md)` `make test-long`", ""},
 		{"docs/a.md", "[x](b.md#one-word--more) [y](b.md#one-word--more-1) [x](#here)\n\n# Here", ""},
 		{"docs/a.md", "[x](none.md)", "link none.md: no such file"},
 		{"docs/a.md", "[x](../../above.md)", "no such file"},
