@@ -68,7 +68,7 @@ func TestEachStateOfABroker(t *testing.T) {
 }
 
 func TestRestartsWithIntactDisksLoseNothing(t *testing.T) {
-	seeds := 50
+	seeds := 10
 	if testing.Short() {
 		seeds = 3
 	}

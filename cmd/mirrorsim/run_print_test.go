@@ -3,11 +3,14 @@ package main
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
 
+	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/findings"
+	"mirrorsim/scenarios/format"
 )
 
 // wantInOrder checks that text contains the parts one after another.
@@ -64,6 +67,19 @@ func TestDetailFlags(t *testing.T) {
 			t.Errorf("run %s: got %v, want %v:\n%s", flags, got, want, out)
 		}
 	}
+}
+
+// flawedDesignFlags selects a design that has the finding's flaw, under aligned if there is one.
+func flawedDesignFlags(t *testing.T, finding catalogue.File) []string {
+	t.Helper()
+	s, err := finding.Scenario()
+	noError(t, err)
+	wrong := s.Wrong[max(0, slices.IndexFunc(s.Wrong, func(w format.Wrong) bool { return w.Revision == "aligned" }))]
+	flags := []string{"--protocol", wrong.Revision}
+	for _, set := range wrong.Sets {
+		flags = append(flags, "--set", set.Key+"="+set.Token)
+	}
+	return flags
 }
 
 func TestFailuresFitOneScreen(t *testing.T) {

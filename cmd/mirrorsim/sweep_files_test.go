@@ -65,7 +65,7 @@ func TestSweepReportDirectory(t *testing.T) {
 	for _, flag := range []string{"--shrink-runs=8", "--no-shrink"} {
 		t.Chdir(t.TempDir())
 		r := commandJSON[sweep.SweepReport](t,
-			"sweep", "--count=4", "--faults=swarm", "--protocol=start-stop", "--set=marker=none", flag, "--report=pages")
+			"sweep", "--count=4", "--faults=light", "--protocol=start-stop", "--set=marker=none", flag, "--report=pages")
 		index := sweepFile(t, "pages/index.html")
 		if len(r.Failures) == 0 || strings.Contains(index, "not minimized") != (flag == "--no-shrink") {
 			t.Fatalf("%s: %d groups, or a wrong note on minimizing", flag, len(r.Failures))

@@ -12,10 +12,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-
-	"mirrorsim/scenarios/catalogue"
-	"mirrorsim/scenarios/findings"
-	"mirrorsim/scenarios/format"
 )
 
 // sentenceSites are the functions through which every sentence of a violation or a failed step passes. scrambling is inserted at the
@@ -43,8 +39,8 @@ func scramble(s string) string {
 }
 `
 
-// buildScrambled builds the command with an overlay that scrambles every such sentence.
-func buildScrambled(t *testing.T) (program string) {
+// writeScramblingOverlay returns the file of a build overlay that scrambles every such sentence.
+func writeScramblingOverlay(t *testing.T) string {
 	t.Helper()
 	dir, replace := t.TempDir(), map[string]string{}
 	write := func(name, text string) string {
@@ -71,12 +67,17 @@ func buildScrambled(t *testing.T) (program string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	program = filepath.Join(dir, "mirrorsim")
-	build := exec.CommandContext(t.Context(), "go", "build", "-overlay", write("overlay.json", string(overlay)), "-o", program, ".")
-	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
+	return write("overlay.json", string(overlay))
+}
+
+// goCommand runs the go command, which must succeed, and returns its output.
+func goCommand(t *testing.T, args ...string) string {
+	t.Helper()
+	out, err := exec.CommandContext(t.Context(), "go", args...).CombinedOutput()
+	if err != nil {
+		t.Fatalf("go %v: %v\n%s", args, err, out)
 	}
-	return program
+	return string(out)
 }
 
 // quotingKeys are the JSON keys whose values are such a sentence, or quote one.
@@ -130,43 +131,34 @@ func requireSameResult(t *testing.T, scrambled string, args ...string) {
 	}
 }
 
-// flawedDesignFlags selects a design that has the finding's flaw, under aligned if there is one.
-func flawedDesignFlags(t *testing.T, finding catalogue.File) []string {
-	t.Helper()
-	s, err := finding.Scenario()
-	noError(t, err)
-	wrong := s.Wrong[max(0, slices.IndexFunc(s.Wrong, func(w format.Wrong) bool { return w.Revision == "aligned" }))]
-	flags := []string{"--protocol", wrong.Revision}
-	for _, set := range wrong.Sets {
-		flags = append(flags, "--set", set.Key+"="+set.Token)
-	}
-	return flags
-}
-
 func TestNoVerdictDependsOnTheWording(t *testing.T) {
 	sweeps(t)
-	scrambled := buildScrambled(t)
+	overlay, scrambled := writeScramblingOverlay(t), filepath.Join(t.TempDir(), "mirrorsim")
+	goCommand(t, "build", "-overlay", overlay, "-o", scrambled, ".")
+
+	// Each finding has its own code that recognizes it. This test runs all of that code, at a fraction of the cost of a command.
+	t.Run("every finding", func(t *testing.T) {
+		const test = "TestEachFindingsScenarioHasItsEvidence"
+		out := goCommand(t, "test", "-overlay", overlay, "-vet=off", "-short=false", "-v", "-run", "^"+test+"$",
+			"mirrorsim/scenarios/explain/internal/mechanism")
+		if !strings.Contains(out, "--- PASS: "+test+" ") {
+			t.Errorf("%s did not run:\n%s", test, out)
+		}
+	})
 	limits, err := filepath.Glob("../../scenarios/corpus/limits/*.scn")
 	if err != nil || len(limits) == 0 {
 		t.Fatalf("found %d limits: %v", len(limits), err)
 	}
-	// Each limit and finding has its own code that recognizes it, and --allow-known runs that code.
 	for _, file := range limits {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			requireSameResult(t, scrambled, "run", file, "--allow-known")
 		})
 	}
-	for _, f := range findings.All() {
-		t.Run(f.Name, func(t *testing.T) {
+	for _, name := range []string{"abort-that-failed", "older-position"} {
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			requireSameResult(t, scrambled, slices.Concat([]string{"run", f.Name, "--allow-known"}, flawedDesignFlags(t, f))...)
-		})
-	}
-	// The rest of explain is the same for all of them.
-	for _, name := range []string{"abort-that-failed", "older-position", limits[0]} {
-		t.Run("explain "+filepath.Base(name), func(t *testing.T) {
-			t.Parallel()
+			requireSameResult(t, scrambled, "run", name, "--protocol", "aligned", "--allow-known")
 			requireSameResult(t, scrambled, "explain", name, "--runs=60")
 		})
 	}

@@ -47,10 +47,19 @@ func (o planted) assertionsOff() error {
 	return o.Replace("model/assert/assert.go", "const Enabled = true\n", "")
 }
 
+// withoutVersionRuns leaves the runs out of the simulation version. They would take half the time of each proof, and would meet a defect
+// before the run that is meant to.
+func (o planted) withoutVersionRuns() error {
+	return o.Replace("scenarios/runner/simulation.go", "range protocol.Revisions() {", "range protocol.Revisions()[:0] {")
+}
+
 // buildWrong builds the command with all defects in it into dir, and answers its path.
 func buildWrong(root, dir string, all []*defect) (string, error) {
 	o := planted{overlay.New(root)}
 	if err := o.assertionsOff(); err != nil {
+		return "", err
+	}
+	if err := o.withoutVersionRuns(); err != nil {
 		return "", err
 	}
 	if err := o.plant(all); err != nil {

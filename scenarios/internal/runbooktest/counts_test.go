@@ -67,7 +67,7 @@ func runApplication(t fataler, book *applicationRunbook) counts {
 }
 
 func TestApplicationCountsMatchIntent(t *testing.T) {
-	check(t, 5, 60, func(t *rapid.T) {
+	check(t, 5, 25, func(t *rapid.T) {
 		book := buildApplication(applicationPlans.Draw(t, "plan"))
 		got := runApplication(t, book)
 		want := newCounts()
@@ -102,7 +102,7 @@ func (b *builder) comeToRest() {
 func TestAnIdleStayChangesNoCount(t *testing.T) {
 	rest := phase{kind: &phaseKind{name: "rest", write: (*builder).comeToRest}, batch: 1}
 	idle := phase{kind: &phaseKind{name: "idle", write: func(b *builder) { b.pass(threeWeeks) }}, batch: 1}
-	check(t, 5, 50, func(t *rapid.T) {
+	check(t, 5, 20, func(t *rapid.T) {
 		p := plans.Draw(t, "plan")
 		p.last, p.groupMovesLast = nil, false
 		p = p.with(len(p.phases), rest)

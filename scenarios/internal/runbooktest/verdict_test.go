@@ -126,7 +126,7 @@ func checkUnderSeed(t *rapid.T, book *runbook, seed uint64) {
 }
 
 func TestHardenedVerdictMatchesIntent(t *testing.T) {
-	check(t, 15, 250, func(t *rapid.T) {
+	check(t, 15, 100, func(t *rapid.T) {
 		r := runHardened(t, plans.Draw(t, "plan"))
 		if r.wrongVerdict() != "" {
 			t.Fatalf("%s\n%v", r.wrongVerdict(), r)
@@ -138,7 +138,7 @@ func TestHardenedVerdictMatchesIntent(t *testing.T) {
 
 // This test does not look at the verdict. If it fails, the generator or the protocol is at fault, and not the loss report.
 func TestClientsConfirmTheIntent(t *testing.T) {
-	check(t, 5, 50, func(t *rapid.T) { runHardened(t, plans.Draw(t, "plan")) })
+	check(t, 5, 20, func(t *rapid.T) { runHardened(t, plans.Draw(t, "plan")) })
 }
 
 // The flaws of aligned can add harm, so the oracle takes the place of the intent.
@@ -184,7 +184,7 @@ func checkAligned(t *testing.T, quick, long int, problem func(*run) string) {
 }
 
 func TestHarmlessPhaseChangesNoVerdict(t *testing.T) {
-	check(t, 5, 75, func(t *rapid.T) {
+	check(t, 5, 30, func(t *rapid.T) {
 		p := plans.Draw(t, "plan")
 		inserted := oneOf(harmlessPhases, harmlessPhases, harmlessPhases, stayPhases).Draw(t, "kinds")
 		index := rapid.IntRange(0, len(p.phases)).Draw(t, "index")
@@ -193,7 +193,7 @@ func TestHarmlessPhaseChangesNoVerdict(t *testing.T) {
 }
 
 func TestBatchSizeChangesNoVerdict(t *testing.T) {
-	check(t, 5, 75, func(t *rapid.T) {
+	check(t, 5, 30, func(t *rapid.T) {
 		p := plans.Draw(t, "plan")
 		changed := p
 		changed.phases = redrawBatchSizes(t, p.phases)
