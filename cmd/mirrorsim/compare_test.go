@@ -12,6 +12,7 @@ import (
 
 // compare prints one comparison in three forms, and the command of a cell repeats what it says.
 func TestCompareForms(t *testing.T) {
+	sweeps(t)
 	args := []string{"compare", "--protocols", "start-stop,hardened", "--set", "marker=none", "--count", "4", "--seed-start", "8",
 		"--faults", "light"}
 	code, out, diag := command(append(args, "--json")...)

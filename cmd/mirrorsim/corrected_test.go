@@ -141,6 +141,7 @@ func TestDeletingAgainEndsTheWarning(t *testing.T) {
 }
 
 func TestADeposedLeaderIsShownAsOne(t *testing.T) {
+	sweeps(t)
 	file := correctedInput(t, "old-leader-shown-as-follower")
 	violations := runOnce(t, file, 1).Violations
 	if len(violations) != 1 || !strings.Contains(violations[0].Sentence, "last fetched from a0, an old leader of A/t-0") {

@@ -49,6 +49,7 @@ func TestTheSearchCommandsRefuseARunbookThatDoesNotFail(t *testing.T) {
 }
 
 func TestTheSearchCommandsTakeTheFlagsOfAReproduceLine(t *testing.T) {
+	sweeps(t)
 	for _, file := range []string{lossyRunbook, unluckyRunbook} {
 		failing := outcomeOf(t, "run "+file, 1).Reproduce
 		args := strings.Fields(strings.Replace(failing, "mirrorsim run", "doom --runs 2", 1))

@@ -51,6 +51,7 @@ func TestAFindingsNameSelectsItsFlaw(t *testing.T) {
 }
 
 func TestSeedsCarryTheSimulationVersion(t *testing.T) {
+	sweeps(t)
 	t.Chdir(t.TempDir())
 	failing := []string{"run", "--seed", "3", "--faults", "light", "--protocol", "aligned"}
 	commandLines := [][]string{

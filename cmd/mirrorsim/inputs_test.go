@@ -173,6 +173,7 @@ func TestUnusedChoicesOfACompressedFile(t *testing.T) {
 }
 
 func TestChooseLinesGetNoWarningAboutASeedThatWasNotGiven(t *testing.T) {
+	sweeps(t)
 	file := runbookFile(t, contentOf(t, unluckyRunbook)+"choose net-delay 9999 #0=1\n")
 	wantText(t, "run "+file, 1, "--seed replaces", "first under seed")
 	wantText(t, "run --seed 1 "+file, 1, "", "--seed replaces the file's schedule")

@@ -48,6 +48,7 @@ func TestClusterNamesWithDigitsAndDashes(t *testing.T) {
 }
 
 func TestEpochCacheExpectation(t *testing.T) {
+	sweeps(t)
 	inInputs(t)
 	for _, unmet := range []string{"none", "0:0", "0:0,1:4", "0:0,2:5"} {
 		saveAs(t, "x.scn", regions+"expect epoch-cache us-east/t-0="+unmet)

@@ -71,6 +71,7 @@ func TestAnUnknownNameGetsTheNearestFewAndAListing(t *testing.T) {
 }
 
 func TestAFindingPrintsItsPageInPlaceOfItsNote(t *testing.T) {
+	sweeps(t)
 	wantText(t, "run failback-after-the-abort-expired", 0, "Note:", `Details: docs/findings/failback-after-the-abort-expired\.md`)
 	for _, file := range findings.All() {
 		s, err := file.Scenario()

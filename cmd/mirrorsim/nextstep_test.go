@@ -64,6 +64,7 @@ consume r B/t-0
 `
 
 func TestReportsOfARunThatIsNotAsExpected(t *testing.T) {
+	sweeps(t)
 	const allClear, unmet, unfinished = "No record was lost", "is not met", "timed out"
 	for tail, label := range map[string]string{
 		"expect state B/t=PAUSED\n":                          unmet,

@@ -21,6 +21,7 @@ func TestANameDoesNotExemptARunbook(t *testing.T) {
 }
 
 func TestAMinimizedFileIsExemptByItsOriginLineAlone(t *testing.T) {
+	sweeps(t)
 	_, minimized, _ := command("shrink", "--seeds", "0", earlyStopExample)
 	lossy := strings.Replace(minimized, "\nexpect no-loss\n", "\n", 1)
 	wantText(t, "run "+runbookFile(t, strings.Replace(lossy, "early-stop-shrunk", "mine", 1)), 0, "", `by its origin \(minimized\)`)

@@ -57,6 +57,7 @@ func TestExplainQuotesTheRunThatItsCommandRepeats(t *testing.T) {
 }
 
 func TestSweepQuotesTheRunThatItsCommandRepeats(t *testing.T) {
+	sweeps(t)
 	for _, f := range swept(t, "--seed-start", "8", "--count", "2", "--shrink-runs", "20").Failures {
 		if !shows(t, f.Reproduce, f.Sentence) || !strings.Contains(oneLine(f.Shrunk), f.Sentence+". Found by: "+f.Reproduce) {
 			t.Errorf("%q is not the sentence of %s:\n%s", f.Sentence, f.Reproduce, f.Shrunk)

@@ -60,6 +60,7 @@ func TestAMinimizedSlowRunKeepsItsLag(t *testing.T) {
 }
 
 func TestExplainFindsTheSlowRun(t *testing.T) {
+	sweeps(t)
 	for _, flags := range []string{" --seeds 1", " --seed slow"} {
 		wantText(t, "explain "+sleepyRunbook+flags, 1, "known: ",
 			"^"+blamesTheSleep(t, sleepyRunbook), "HARM records-lost .* Reproduce: mirrorsim run [^ ]+ --seed slow ")

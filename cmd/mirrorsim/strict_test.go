@@ -38,6 +38,7 @@ func strictInput(t *testing.T, name string) string {
 
 // The warnings of an exempt file count only with --strict. A runbook never passes with them.
 func TestStrict(t *testing.T) {
+	sweeps(t)
 	for name, c := range map[string]struct {
 		warningLines []int
 		asRunbook    int

@@ -175,6 +175,7 @@ func TestEditedOutputOfRunIsNotReplaced(t *testing.T) {
 }
 
 func TestRecordingOfAMinimizedScenarioIsReplaced(t *testing.T) {
+	sweeps(t)
 	t.Chdir(t.TempDir())
 	wantExit(t, 0, "shrink "+flawedF4+" -o small.scn", "")
 	wantExit(t, 1, "run small.scn --record small.rec", "")

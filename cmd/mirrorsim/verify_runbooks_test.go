@@ -98,6 +98,7 @@ func TestShippedRunbooks(t *testing.T) {
 
 // The tools that fork, edit or replay a scenario take no-loss and whole topics like any other statement.
 func TestToolsAcceptNoLossAndWholeTopics(t *testing.T) {
+	sweeps(t)
 	t.Chdir(t.TempDir())
 	const head = `scenario mine
 protocol hardened

@@ -40,6 +40,7 @@ func inspected(t *testing.T, args ...string) (run inspectedRun) {
 }
 
 func TestViewsChangeNoHash(t *testing.T) {
+	sweeps(t)
 	seed, recording := []string{"--seed=3", "--faults=light", "--protocol=aligned"}, filepath.Join(t.TempDir(), "run.rec")
 	command(append([]string{"run", "--record", recording}, seed...)...)
 	for _, source := range [][]string{seed, {"--replay", recording}, {recording}, {"cut-into-a-gap", "--protocol=aligned"}} {
@@ -75,6 +76,7 @@ func TestMoments(t *testing.T) {
 }
 
 func TestTraceFilters(t *testing.T) {
+	sweeps(t)
 	seed := []string{"--seed=3", "--faults=light", "--trace"}
 	names := map[string]bool{}
 	for _, row := range inspected(t, append(seed, "--partition=t-1", "--node=b0", "--from=10s", "--to=30s")...).Inspection.Trace {

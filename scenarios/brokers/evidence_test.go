@@ -172,6 +172,7 @@ func TestCorrectFailbackPassesEveryRun(t *testing.T) {
 }
 
 func TestWrongOptionIsAModelDifference(t *testing.T) {
+	testenv.Long(t)
 	report := reportOn(replay(t, "testdata/failback.yaml", "marker=none")...)
 	r := report.Runs[0]
 	marked := strings.Contains(report.Text(false), "<- first difference")
@@ -182,6 +183,7 @@ func TestWrongOptionIsAModelDifference(t *testing.T) {
 
 // The model never answers the last commit of seed 2071.
 func TestUnpredictedSeedDoesNotStopTheOthers(t *testing.T) {
+	testenv.Long(t)
 	o := Options{Seeds: []uint64{2071, 2}}
 	if runs := must(o.plan(nil)); len(runs) != 1 || newReport("", o.unpredicted).Exit != 4 {
 		t.Errorf("%d runs, and not run: %+v", len(runs), o.unpredicted)

@@ -45,6 +45,7 @@ func TestFixedClaimsOnlyTheMeasuredOutage(t *testing.T) {
 
 //test:race
 func TestStatusGivesAnEstimateAndAFailureIsPrintedOnce(t *testing.T) {
+	testenv.Long(t)
 	var lines []string
 	add := func(line string) { lines = append(lines, line) }
 	report := must(plannedFix(t, outageFinding).execute(t.Context(), &Options{driver: driverOf(simulated(nil)), Status: add, Ended: add}))

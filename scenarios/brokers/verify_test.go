@@ -426,6 +426,7 @@ func TestEveryReproducedFindingCanBeVerified(t *testing.T) {
 }
 
 func TestPrototypePassesTheControls(t *testing.T) {
+	testenv.Long(t)
 	for _, path := range append(must(filepath.Glob("evidence/*")), "testdata/failback-of-two-partitions.yaml") {
 		if report := reportOn(replay(t, path)...); report.Exit != 0 {
 			t.Error(report.Text(true))

@@ -59,6 +59,7 @@ const (
 )
 
 func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
+	testenv.Long(t)
 	const drop, late = "fault drop A>B api=FetchResponse", "fault late p>A by=5m api=ProduceRequest"
 	cases := map[warnings.Kind][][2]string{
 		warnings.FaultUnfinished: {

@@ -216,6 +216,7 @@ func TestALimitIsKnownAmongMoreViolationsThanAreKept(t *testing.T) {
 
 // The option lets the last partition's cleaner remove the value at the failover before it has expired.
 func TestALimitHidesNoViolationThatIsNotKept(t *testing.T) {
+	testenv.Long(t)
 	if v := classified(t, manyPartitions(""), design("hardened", "failover-compaction=across")); v.New == nil {
 		t.Errorf("only %v is reported", v.Findings)
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/runner"
@@ -12,6 +13,7 @@ import (
 
 // Every other run of this scenario is without the wrong step, so any finding's fix seems to remove it.
 func TestAWrongStepIsNeverKnown(t *testing.T) {
+	testenv.Long(t)
 	s, d := must(must(catalogue.Find("K3")).Scenario()), design("start-stop")
 	s.Expect = nil
 	r := must(diagnose.Run(s, runner.Options{Protocol: d.Config}))

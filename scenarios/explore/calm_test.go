@@ -113,6 +113,7 @@ until state B/t-0=STOPPED within 2m or-go-on
 // What a wait or an expectation asks for is in the key: a mirror's pass that came early is not taken for the calm one's, though
 // nothing else tells them apart.
 func TestExploreKnowsPasses(t *testing.T) {
+	testenv.Long(t)
 	r := exploring(t, `scenario passes
 setting state-partitions=1
 setting metadata-refresh=1m

@@ -6,10 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/textfile"
 )
 
 func TestLimits(t *testing.T) {
+	testenv.Long(t)
 	const head = "scenario x\ncluster A brokers=10\ntopic t on A partitions=1000 replicas=10\nclient p producer on A\n"
 	var topics strings.Builder
 	for i := range 499 {

@@ -51,6 +51,7 @@ func TestUnmetExpectationKeepsItsSteps(t *testing.T) {
 }
 
 func TestShrinkKeepsARace(t *testing.T) {
+	testenv.Long(t)
 	s := saved(t, failureOf(t, func(r *recorder) { RunText(r, racy, Seeds(racySeeds)) }))
 	small, err := shrink.Shrink(t.Context(), s, shrink.ShrinkOptions{})
 	must(t, err)
@@ -60,6 +61,7 @@ func TestShrinkKeepsARace(t *testing.T) {
 }
 
 func TestUntilWritable(t *testing.T) {
+	testenv.Long(t)
 	text := strings.Replace(racy, "state B/o-0=STOPPED", "writable B/o-0", 1)
 	RunText(t, text, Seeds(racySeeds))
 	RunText(t, strings.Replace(text, "produce p", "until writable A/o-0\nproduce p", 1)) // an ordinary topic

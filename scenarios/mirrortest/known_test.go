@@ -21,6 +21,7 @@ func TestAllowKnownPassesAndNamesAFinding(t *testing.T) {
 }
 
 func TestAllowKnownFailsOnTheTestsOwnOption(t *testing.T) {
+	testenv.Long(t)
 	report := failureOf(t, func(r *recorder) { RunFile(r, failback, Protocol("aligned", "epoch-source=leader"), AllowKnown()) })
 	if !strings.Contains(report, "is new: the run does not fail this way without epoch-source=leader") || saved(t, report) == nil {
 		t.Error(report)

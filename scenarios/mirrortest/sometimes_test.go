@@ -32,6 +32,7 @@ func truncatesToLME(_ *checkers.Ledger, e *event.Event) bool {
 }
 
 func TestSometimesIsCheckedByEveryEntryPoint(t *testing.T) {
+	testenv.Long(t)
 	text, err := os.ReadFile(failback)
 	must(t, err)
 	s, err := format.ReadFile(failback)
@@ -63,6 +64,7 @@ func TestSometimesIsCheckedByEveryEntryPoint(t *testing.T) {
 //
 //test:race
 func TestSometimesCountsOnlyTheSeedsOfASweep(t *testing.T) {
+	testenv.Long(t)
 	const seeds = 4
 	design, err := runner.Choose(nil, "aligned", nil)
 	must(t, err)
@@ -98,6 +100,7 @@ func TestSometimesIgnoresTheRunsWithAFix(t *testing.T) {
 }
 
 func TestSometimesIsNotCalledWhileMinimizing(t *testing.T) {
+	testenv.Long(t)
 	calls := uint64(0)
 	count := Sometimes("count", func(*checkers.Ledger, *event.Event) bool { calls++; return true })
 	broken := Protocol("start-stop", "marker=none")

@@ -11,6 +11,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/symptom"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -101,6 +102,7 @@ func TestTruncationIsExercised(t *testing.T) {
 }
 
 func TestOffByOneIsCaught(t *testing.T) {
+	testenv.Long(t)
 	mirrortest.CheckRules(t, protocol.Rules{
 		TruncationOffset: func(in protocol.TruncationInput) int64 { return in.Default + 1 },
 	}, mirrortest.WantViolation("log-matching"))

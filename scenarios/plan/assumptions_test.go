@@ -49,6 +49,7 @@ func withSettings(text string) []string {
 }
 
 func TestCommitsAreHeldAgainstTheSyncInterval(t *testing.T) {
+	testenv.Long(t)
 	const warning = "WARNING billing of orders-0: its commit was 999,980 on east (20s ago) and "
 	onMirror := func(offset string, more ...string) []string { return append(more, "west: 998000", "west: "+offset) }
 	idle := []string{"{checkout: {cluster: east, topics: [orders], rate: 100}}", "{}", "  - stop-producers: [checkout]\n", "",
@@ -102,6 +103,7 @@ func TestCommitsAreHeldAgainstTheSyncInterval(t *testing.T) {
 }
 
 func TestProgressIsHeldAgainstTheThroughput(t *testing.T) {
+	testenv.Long(t)
 	const stuck = "orders-0: its end on west was 996,000 (15m ago) and its lag 4,000 (5s ago), so the mirror copied nothing"
 	writes := func(rate string, more ...string) []string {
 		return append(more, "producers: {}", "producers: {app: {cluster: east, topics: orders, rate: "+rate+"}}",

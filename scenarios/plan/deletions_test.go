@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"mirrorsim/cmd/dev/testenv"
 )
 
 // wantVerdict checks the exit status of a plan without faults, and that its report has a text.
@@ -16,6 +18,7 @@ func wantVerdict(t *testing.T, p *Plan, exit int, text string) {
 }
 
 func TestClustersThatDeleteDifferentlyAreUnknown(t *testing.T) {
+	testenv.Long(t)
 	const file = "operations/deletes-history"
 	wantVerdict(t, edited(t, file), 4, "Open for orders: retention.ms differs: 2592000000 on east, 3600000 on west")
 	for q := range Question(questions) {

@@ -16,6 +16,7 @@ func outage(down, lists string, more ...string) []string {
 var restoreWest = []string{"steps:", "steps:\n- restore: west\n- wait: 30s"}
 
 func TestEligibleReplicas(t *testing.T) {
+	testenv.Long(t)
 	safe := result{0, "never never", nil, ""}
 	stuck := func(why string) result { return result{1, "not-answered certain", nil, why} }
 	for name, c := range map[string]struct {

@@ -3,9 +3,12 @@ package plan
 import (
 	"strings"
 	"testing"
+
+	"mirrorsim/cmd/dev/testenv"
 )
 
 func TestARollbackWithoutAFailbackLosesThePromotedClustersRecords(t *testing.T) {
+	testenv.Long(t)
 	const (
 		name   = "leftovers/rollback-by-routing"
 		goBack = "  - move-producers: {producers: shop, to: east}\n"

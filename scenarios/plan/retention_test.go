@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -73,6 +74,7 @@ func expiryCases() map[string]expiryCase {
 }
 
 func TestCommittedOffsetsExpire(t *testing.T) {
+	testenv.Long(t)
 	for name, c := range expiryCases() {
 		t.Run(name, func(t *testing.T) {
 			p, err := idlePlan(t, c.changes...)

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"mirrorsim/cmd/dev/testenv"
 )
 
 const deployment = "groups/deploy-and-roll-back"
@@ -28,6 +30,7 @@ func backlog(t *testing.T, steps []string, changes ...string) *Plan {
 }
 
 func TestRollbacks(t *testing.T) {
+	testenv.Long(t)
 	const (
 		west = "move-groups: {to: west}"
 		east = "move-groups: {to: east}"

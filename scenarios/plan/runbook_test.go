@@ -185,6 +185,7 @@ func TestOtherAdviceWorks(t *testing.T) {
 }
 
 func TestUselessAdviceIsNotGiven(t *testing.T) {
+	testenv.Long(t)
 	for name, c := range map[string]struct {
 		changes    []string
 		want, omit string

@@ -96,6 +96,7 @@ func TestPlansThatHarmClientsAndTheirTwins(t *testing.T) {
 }
 
 func TestPlansWithIncompleteCopiesAndTheirTwins(t *testing.T) {
+	testenv.Long(t)
 	checkTwins(t, []twinCase{
 		{
 			"short retention",

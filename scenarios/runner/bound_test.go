@@ -109,6 +109,7 @@ wait 4d
 
 // Two partitions go from PREPARING to FAILED and back for two days, and each failure is attempt 1 again.
 func TestARetryThatStartsOverIsSkipped(t *testing.T) {
+	testenv.Long(t)
 	r := runBounded(t, boundInput(t, "seed-1151"), runner.Options{})
 	if r.ReachedBound || r.Skipped < r.Virtual*9/10 {
 		t.Errorf("skipped %v of %v, cut short because %q", r.Skipped, r.Virtual, r.CutShort)

@@ -1,9 +1,14 @@
 package runner_test
 
-import "testing"
+import (
+	"testing"
+
+	"mirrorsim/cmd/dev/testenv"
+)
 
 // Each of these happens in the middle of a stay of days, at its own time.
 func TestSkippingPassesOverNothing(t *testing.T) {
+	testenv.Long(t)
 	const head = "scenario stay\nprotocol hardened\nsetting transaction-timeout=5h\ncluster A brokers=2\n" +
 		"topic t on A partitions=1 replicas=2 min-isr=1\nclient p producer on A\nclient tx transactional on A\n"
 	for _, steps := range []string{

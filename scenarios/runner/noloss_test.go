@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/diagnose/warnings"
 )
 
@@ -37,6 +38,7 @@ func wantUnmet(t *testing.T, text, line, got string) {
 }
 
 func TestNoLossFailsEachLossAndPassesItsTwin(t *testing.T) {
+	testenv.Long(t)
 	files, err := filepath.Glob("testdata/noloss/*.scn")
 	if err != nil || len(files) < 8 {
 		t.Fatal(files, err)

@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
@@ -27,6 +28,7 @@ func withShortWait(t *rapid.T) (*format.Scenario, Options) {
 }
 
 func TestSkippingPollsChangesNoVerdict(t *testing.T) {
+	testenv.Long(t)
 	var simulated, left uint64
 	rapid.Check(t, func(t *rapid.T) {
 		s, o := withShortWait(t)

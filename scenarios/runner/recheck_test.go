@@ -5,12 +5,14 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/liveness"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/generate"
 )
 
 // After every turn of a run, the fast predicate gives the answer of liveness.Quiet, from the run's own hint and from any other.
 func TestIsQuietAgreesWithQuiet(t *testing.T) {
+	testenv.Long(t)
 	const seeds = 4
 	var quietTurns, busyTurns, resumedTurns int
 	for seed := range uint64(seeds) {

@@ -4,12 +4,14 @@ import (
 	"strconv"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
 )
 
 // Topic ids must not wrap around: two topics would then share their logs.
 func TestTooManyTopicsAreRefused(t *testing.T) {
+	testenv.Long(t)
 	for topics, refused := range map[int]bool{maxTopicIDs - 1: false, maxTopicIDs: true} { // __mirror_state takes one id
 		s := &format.Scenario{Clusters: []format.Cluster{{Name: "A", Brokers: 1, Controllers: 1}}}
 		for i := range topics {

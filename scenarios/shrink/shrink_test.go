@@ -278,6 +278,7 @@ func TestRenumbered(t *testing.T) {
 }
 
 func TestShrinkKeepsWhatWasObserved(t *testing.T) {
+	testenv.Long(t)
 	const head = "scenario X\ncluster A brokers=1\ncluster B brokers=1\ntopic t on A partitions=2 replicas=1\nclient p producer on A\n" +
 		"mirror m from A to B\nstart t in m\nproduce p A/t-0 3\nuntil same-log A/t B/t\nstop t in m\nuntil writable B/t\n"
 	for last, want := range map[string]string{

@@ -153,6 +153,7 @@ func TestASweepNamesTheRunThatHung(t *testing.T) {
 }
 
 func TestTheCanaryOfALeaderIsOutsideIt(t *testing.T) {
+	testenv.Long(t)
 	for _, x := range canariesOutsideLeader {
 		ledBy(t, "reference", leader.NewReference, x.Name+"="+x.Token) // fails for a leader-side option
 	}
@@ -190,6 +191,7 @@ func TestAUselessLeaderDoesNotPass(t *testing.T) {
 }
 
 func TestNoFailureOfALeaderIsAKnownFinding(t *testing.T) {
+	testenv.Long(t)
 	designs := ledBy(t, "", leader.NewReference, "loading-answer=from-memory")
 	r := mustSweep(t, SweepOptions{Count: 4, Level: faults.Swarm, Designs: designs, AllowKnown: true})
 	if r.Known > 0 || r.Violated == 0 {

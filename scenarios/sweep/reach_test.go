@@ -152,6 +152,7 @@ func TestSweepArms(t *testing.T) {
 
 // Beyond the budget nothing holds.
 func TestSweepBeyondTheBudget(t *testing.T) {
+	testenv.Long(t)
 	r := sweepOf(t, SweepOptions{Count: 6, Level: faults.Beyond, Designs: []*runner.Design{hardenedOf(t)}})
 	if r.Violated > 0 || r.Holds > 0 || r.NotPromised != 6 || r.Verdict == "holds" || r.ExitStatus() != 4 {
 		t.Errorf("%s, exit status %d, %d violated", r.Verdict, r.ExitStatus(), r.Violated)

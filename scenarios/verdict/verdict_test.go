@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
@@ -48,6 +49,7 @@ func judge(t *testing.T, p verdict.Plan) (*verdict.Decision, int) {
 }
 
 func TestNoNameTurnsOffTheVerdict(t *testing.T) {
+	testenv.Long(t)
 	for _, name := range namesOfMirrorsim {
 		s := renamed(t, example(t, "early-stop.scn"), name)
 		if d, _ := judge(t, verdict.Plan{Scenario: s, Seeds: new(0)}); d.Status != verdict.Failed || d.Rule != verdict.Harm {

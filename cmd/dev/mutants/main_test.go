@@ -16,6 +16,7 @@ import (
 
 	"mirrorsim/cmd/dev/mutants/rewrite"
 	"mirrorsim/cmd/dev/overlay"
+	"mirrorsim/cmd/dev/testenv"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -32,6 +33,7 @@ func modelMutants(t *testing.T) []rewrite.Mutant {
 
 // EQUIVALENT.txt explains mutants that there are.
 func TestEquivalentInStep(t *testing.T) {
+	testenv.Long(t)
 	reasons, err := readEquivalent("../../..")
 	if err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -60,6 +61,7 @@ func TestFindingsPageIsShort(t *testing.T) {
 }
 
 func TestPagesStateTheHarmThatTheirCommandPrints(t *testing.T) {
+	testenv.Long(t)
 	for _, e := range must(rank()).All() {
 		design := must(new(runner.Design).Under(e.Violation))
 		r := must(runner.Run(e.Scenario, runner.Options{Protocol: design.Config, CrossCheck: true}))
@@ -71,6 +73,7 @@ func TestPagesStateTheHarmThatTheirCommandPrints(t *testing.T) {
 }
 
 func TestPagesSayWhichRevisionsFail(t *testing.T) {
+	testenv.Long(t)
 	const want = "the scenario violates a property under `add-remove` and `aligned`, and none under `start-stop`."
 	if page := must(findingPages())["failover-with-dead-source.md"]; !strings.Contains(page, want) {
 		t.Errorf("want %q in:\n%s", want, page)
@@ -78,6 +81,7 @@ func TestPagesSayWhichRevisionsFail(t *testing.T) {
 }
 
 func TestPagesExplainTheirOptions(t *testing.T) {
+	testenv.Long(t)
 	const row = "| `epoch-source=log` | Which epoch is recorded as the LME? | That of the last batch"
 	if page := must(findingPages())["grown-and-stopped.md"]; strings.Count(page, row) != 1 {
 		t.Errorf("want one row %q in:\n%s", row, page)

@@ -203,6 +203,7 @@ func (r ranking) requirementsOf(fix format.Set) (common []format.Set) {
 }
 
 func TestAWholeFixIncludesTheRequirementsOfItsOptions(t *testing.T) {
+	testenv.Long(t)
 	r := must(rank())
 	for _, e := range r.All() {
 		options := e.fixOptions()
@@ -226,6 +227,7 @@ func TestAWholeFixIncludesTheOptionsOfItsWrongLine(t *testing.T) {
 }
 
 func TestAPageGivesItsStepsBeforeItsFix(t *testing.T) {
+	testenv.Long(t)
 	for name, page := range must(findingPages()) {
 		_, fix, _ := strings.Cut(page, "\n## Fix\n")
 		for _, heading := range []string{"## Steps", "## In the model", "## An alternative"} {
@@ -237,6 +239,7 @@ func TestAPageGivesItsStepsBeforeItsFix(t *testing.T) {
 }
 
 func TestAPageSaysIfItsPatchHadOnlyPartOfTheFix(t *testing.T) {
+	testenv.Long(t)
 	pages := must(findingPages())
 	for name, want := range map[string]string{
 		"cut-into-a-gap":                 "in the model, and in part [on the prototype]",

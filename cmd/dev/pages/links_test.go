@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"mirrorsim/cmd/dev/testenv"
 )
 
 var (
@@ -36,6 +38,7 @@ func landings(t *testing.T, path string) map[string]string {
 }
 
 func TestLinksOfTheFindingPages(t *testing.T) {
+	testenv.Long(t)
 	for _, path := range append(must(filepath.Glob(root+findingsDir+"/*.md")), root+"FINDINGS.md") {
 		links := markdownLink.FindAllStringSubmatch(prose(path), -1)
 		if len(links) == 0 {

@@ -45,6 +45,7 @@ func TestPages(t *testing.T) {
 
 // TestFindingPages: docs/findings has the current page of each root cause, and no other file. With -update it rewrites the directory.
 func TestFindingPages(t *testing.T) {
+	testenv.Long(t)
 	pages := must(findingPages())
 	for name, want := range pages {
 		checkPage(t, filepath.Join(root, findingsDir, name), want)

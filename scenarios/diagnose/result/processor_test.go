@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/inject"
@@ -266,6 +267,7 @@ func TestASecondProcessorOfTheSameWorkGetsAWarningExceptInADrill(t *testing.T) {
 }
 
 func TestOnlyTheRunbookIsBlamedForAnOldMember(t *testing.T) {
+	testenv.Long(t)
 	const steps = `scenario dead-source
 protocol hardened
 cluster A brokers=3

@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/result"
@@ -42,6 +43,7 @@ func run(t *testing.T, text string) *diagnose.Diagnosis {
 
 // A comment marks the line that causes the losses of each file. A file without that comment loses nothing.
 func TestEachLossNamesTheLineThatCausedIt(t *testing.T) {
+	testenv.Long(t)
 	files, err := os.ReadDir("testdata")
 	if err != nil {
 		t.Fatal(err)
@@ -65,6 +67,7 @@ func TestEachLossNamesTheLineThatCausedIt(t *testing.T) {
 }
 
 func TestALossLeadsTheOtherFailures(t *testing.T) {
+	testenv.Long(t)
 	r := run(t, read(t, "drill-wrong-direction.scn"))
 	if !strings.HasPrefix(r.Failures[0].Text, "expect committed") || !strings.Contains(r.Summary(), "expect no-loss fra/orders") {
 		t.Errorf("the summary is %q, and the first failure %v", r.Summary(), r.Failures[0])

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/diagnose/result"
 )
 
@@ -38,6 +39,7 @@ func TestARefusedCommitIsNamedAndWithholdsTheAllClear(t *testing.T) {
 }
 
 func TestWhichTransactionsAFailoverBreaks(t *testing.T) {
+	testenv.Long(t)
 	const (
 		inPart, refused = "transaction-in-part", "commit-after-the-failover"
 

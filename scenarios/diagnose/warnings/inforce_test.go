@@ -44,6 +44,7 @@ func notesOnFaults(r *diagnose.Diagnosis) []string {
 }
 
 func TestAStepThatHangsOrIsRefusedListsTheFaultsInForce(t *testing.T) {
+	testenv.Long(t)
 	for name, want := range map[string]string{
 		"lasting-fault-not-named":    "line 20 timed out: line 17 (`fault crash west-c0`), line 18 (`fault disk-error west0`).",
 		"one-broker-without-a-route": "line 21 was refused and line 22 timed out: line 17 (`fault cut west2>east`).",
@@ -109,6 +110,7 @@ func firstFailure(r *diagnose.Diagnosis) string {
 }
 
 func TestASlowSourceNamesTheRequestTimeout(t *testing.T) {
+	testenv.Long(t)
 	const slowDisk = "disk-slow east0 by=31s"
 	for _, fault := range []string{"disk-slow east0 by=30s", "delay east>west by=29600ms"} {
 		r := runPartialOutage(t, "slow-broker-called-dead", slowDisk, fault)

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/internal/testcase"
 	"mirrorsim/scenarios/runner"
 )
@@ -14,7 +15,10 @@ import (
 func TestCorpus(t *testing.T) { verifyFiles(t, "../../corpus/*.scn") }
 
 // These scenarios retell what upstream's code and tests say, under aligned. Each file names its source.
-func TestUpstreamBehaviour(t *testing.T) { verifyFiles(t, "testdata/upstream/*.scn") }
+func TestUpstreamBehaviour(t *testing.T) {
+	testenv.Long(t)
+	verifyFiles(t, "testdata/upstream/*.scn")
+}
 
 // These scenarios check what a group reads and skips after a failover is undone, and after retention on the old source.
 func TestGroupsAcrossFailovers(t *testing.T) { verifyFiles(t, "testdata/groups/*.scn") }

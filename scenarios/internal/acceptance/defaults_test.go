@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/explore"
@@ -39,6 +40,7 @@ func TestZeroOptionsUseTheScenariosProtocol(t *testing.T) {
 }
 
 func TestWithSeedRepeatsTheSweep(t *testing.T) {
+	testenv.Long(t)
 	for level := range faults.Level(len(faults.Levels())) {
 		var want uint64
 		_, err := sweep.Sweep(t.Context(), sweep.SweepOptions{Start: 9, Count: 1, Level: level,

@@ -60,6 +60,7 @@ func TestClocksDecideTheLoss(t *testing.T) {
 
 // What another cluster deletes settles nothing, unless production had the record and would have deleted it too.
 func TestALossOutlastsTheRecordsRetention(t *testing.T) {
+	testenv.Long(t)
 	for name, want := range map[string]string{
 		"unmirrored-then-expired":   "8 records of east/t-0 (offsets 10-17) lost at failover",
 		"written-late-then-expired": "8 records of east/t-0 (offsets 10-17) written to the old source after the failover",
@@ -108,6 +109,7 @@ func TestALongStayIsMostlySkipped(t *testing.T) {
 }
 
 func TestALossCanBeBounded(t *testing.T) {
+	testenv.Long(t)
 	text := disaster(t, "no-rpo-bound")
 	text = text[:strings.Index(text, "expect read-again")]
 	if r := runText(t, text); r.Violated() {

@@ -213,6 +213,7 @@ func TestTheReadBackWorksWhileAFaultLasts(t *testing.T) {
 }
 
 func TestKeepFaultsDemandsOnlyWhatKafkaSurvives(t *testing.T) {
+	testenv.Long(t)
 	const write, stop = "wait 1m\nproduce p A/t-0 3\n", "stop t in ab\n"
 	cached := design{revision: "hardened", sets: []string{"source-leader=cached"}}
 	for _, c := range []struct {
@@ -254,6 +255,7 @@ func TestKeepFaultsDemandsOnlyWhatKafkaSurvives(t *testing.T) {
 }
 
 func TestAnUnrelatedFaultExcusesNoStaleSourceLeader(t *testing.T) {
+	testenv.Long(t)
 	const deposed = "fault cut a0>a-c0\nfault cut a-log>a0\nuntil leader A/t-0=a1\nproduce p A/t-0 3\n"
 	for fault, core := range map[string]string{"disk-slow b2 by=9s": "a1,a2,b0,b1", "cut b0>b2": "a1,a2,b1,b2",
 		"delay a1>p by=20s": "a2,b0,b1,b2"} {

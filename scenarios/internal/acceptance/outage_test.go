@@ -127,6 +127,7 @@ func TestAWrittenScenarioGetsNoLastingFaultFromItsSeed(t *testing.T) {
 }
 
 func TestTheNetworkOfAGeneratedRunRestsDuringALongStay(t *testing.T) {
+	testenv.Long(t)
 	const header = "scenario seed\norigin generated\nsetting broker-heartbeat=4s\nsetting broker-session=6s"
 	dropped := func(steps string) int {
 		s, err := testcase.Parse("test.scn", []byte(strings.Replace(threeBrokersEach, "scenario lasting", header, 1)+steps))

@@ -35,6 +35,7 @@ func TestWrongLinesHoldInAllRevisions(t *testing.T) {
 
 // An epoch name allows any higher epoch, so this test holds first to the exact numbers.
 func TestEpochNamesAreTheNumbersOfFirst(t *testing.T) {
+	testenv.Long(t)
 	name, named := regexp.MustCompile(`([@=])e(\d)`), 0
 	for _, f := range catalogue.All() {
 		if !name.Match(f.Source) {

@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/internal/testcase"
@@ -100,6 +101,7 @@ func (b *builder) comeToRest() {
 
 // This test needs neither the intent nor the oracle.
 func TestAnIdleStayChangesNoCount(t *testing.T) {
+	testenv.Long(t)
 	rest := phase{kind: &phaseKind{name: "rest", write: (*builder).comeToRest}, batch: 1}
 	idle := phase{kind: &phaseKind{name: "idle", write: func(b *builder) { b.pass(threeWeeks) }}, batch: 1}
 	check(t, 5, 20, func(t *rapid.T) {

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mirrorsim/cmd/dev/testenv"
 	_ "mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/runner"
 )
@@ -193,6 +194,7 @@ func TestHarmlessPhaseChangesNoVerdict(t *testing.T) {
 }
 
 func TestBatchSizeChangesNoVerdict(t *testing.T) {
+	testenv.Long(t)
 	check(t, 5, 30, func(t *rapid.T) {
 		p := plans.Draw(t, "plan")
 		changed := p

@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/cmd/dev/overlay"
+	"mirrorsim/cmd/dev/testenv"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
@@ -96,6 +97,7 @@ func golden(t *testing.T, name, text string) {
 
 // The rewritten code, as a person reads it: each mutant has its place, every line stays where it was.
 func TestRewrittenCode(t *testing.T) {
+	testenv.Long(t)
 	f := setUp(t)
 	text := f.Files["model/reckon/reckon.go"]
 	golden(t, "reckon.golden", text)
@@ -115,6 +117,7 @@ func TestRewrittenCode(t *testing.T) {
 
 // Every mutant does what it says: the golden file has, below each, the lines that the fixture prints otherwise.
 func TestMutants(t *testing.T) {
+	testenv.Long(t)
 	f := setUp(t)
 	right := f.run(t, 0)
 	var b strings.Builder
@@ -167,6 +170,7 @@ func TestNotes(t *testing.T) {
 
 // A mutant whose loop has no end is ended by the time or the memory that it takes.
 func TestGuard(t *testing.T) {
+	testenv.Long(t)
 	f := setUp(t)
 	for _, m := range f.Mutants {
 		if m.Mutated != "i--" {

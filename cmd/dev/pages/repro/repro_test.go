@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
@@ -36,6 +37,7 @@ func stepsOf(t *testing.T, name string, oldNew ...string) *Steps {
 }
 
 func TestRecordingsAreCurrent(t *testing.T) {
+	testenv.Long(t)
 	files, err := recordings.ReadDir("recorded")
 	if err != nil {
 		t.Fatal(err)

@@ -118,6 +118,7 @@ func TestGeneratedSequencesCanRun(t *testing.T) {
 }
 
 func TestReproductionNeedsAVisibleFix(t *testing.T) {
+	testenv.Long(t)
 	const steps = "start t in toB; after 5s stop t in toB; after 5s config t on A retention.ms=1000"
 	broken := must(modelOf(steps, "stopped-sync=continue"))
 	if c := broken.Compare(broken.Trace); len(c.Reproduced) == 0 || c.Differs {

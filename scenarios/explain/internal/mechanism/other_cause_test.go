@@ -269,6 +269,7 @@ var otherCausesOfFindings = []struct {
 }
 
 func TestFindingsRefuseAnotherCause(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range otherCausesOfFindings {
 		t.Run(c.finding+"/"+c.bug, func(t *testing.T) {
 			s := sceneIn(t, "../../../"+c.file+".scn", c.revision, c.property)

@@ -339,6 +339,7 @@ func TestShortenedMirrorNames(t *testing.T) {
 
 // On the prototype, every stop was refused until the source returned.
 func TestDeadSource(t *testing.T) {
+	testenv.Long(t)
 	o := saved(t, "dead-source", "")
 	withOutput := imported(t, o)
 	o.Source = nil
