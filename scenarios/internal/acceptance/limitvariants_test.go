@@ -6,7 +6,6 @@ import (
 	"slices"
 	"testing"
 
-	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/internal/testcase"
 	"mirrorsim/scenarios/runner"
 )
@@ -14,7 +13,6 @@ import (
 // Each variant adds a circumstance to a known limit. The limit's violation must still be the only problem. Most are variants of a loss,
 // and add something that is no exception to promotion-keeps.
 func TestVariantsOfKnownLimits(t *testing.T) {
-	testenv.Long(t)
 	files, err := filepath.Glob("../../corpus/limits/variants/*.scn")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("%v: %d files", err, len(files))
