@@ -153,7 +153,7 @@ pgo: ## refresh the profile with which build and install optimize the command
 	go tool pprof -proto -output $(PROFILE) bin/sweep.test bin/sweep.prof
 
 long: ## explore every finding at full depth, and benchmark a run of ten million events
-	go test ./scenarios/explore ./scenarios/runner -short=false -run '^TestExploreFindings$$' -bench BenchmarkLong -benchtime 1x -long
+	go test ./scenarios/explore ./scenarios/runner -short=false -run '^(TestExploreFindings|TestTheCalmRunIsTheFiles)$$' -bench BenchmarkLong -benchtime 1x -long
 
 # MIRRORSIM_RACE keeps a long test from skipping itself. -short stays on, so a test that has two sizes takes the smaller one.
 # A worker pool defaults to GOMAXPROCS workers, so -cpu gives it several on any machine.

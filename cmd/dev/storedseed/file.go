@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 )
@@ -32,10 +33,14 @@ func (f seedFile) readLocked() (map[string]uint64, error) {
 	}
 	seeds := map[string]uint64{}
 	for i, line := range slices.Collect(strings.Lines(string(text))) {
-		var test string
-		var seed uint64
-		if _, err := fmt.Sscanln(line, &test, &seed); err != nil {
-			return nil, fmt.Errorf("%s:%d: want a test's name and a seed: %w", f, i+1, err)
+		// `make generate` takes the name up to the first space too, so no other separator may pass.
+		test, number, _ := strings.Cut(strings.TrimRight(line, "\r\n"), " ")
+		seed, err := strconv.ParseUint(number, 10, 64)
+		if err != nil {
+			return nil, fmt.Errorf("%s:%d: want a test's name, one space and a seed", f, i+1)
+		}
+		if _, repeated := seeds[test]; repeated {
+			return nil, fmt.Errorf("%s:%d: %s has a seed already", f, i+1, test)
 		}
 		seeds[test] = seed
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 )
 
@@ -13,12 +14,32 @@ var findSeeds = flag.Bool("find-seeds", false, "replace each stored seed that do
 // packageDir is read at start-up, because a test may change the working directory.
 var packageDir, _ = os.Getwd()
 
+// callers has the tests that have called Require. A second call would overwrite the seed of the first.
+var callers sync.Map
+
 // Require ends the test unless shows is true of the test's stored seed, which it returns. With -find-seeds, it replaces a seed that fails
-// by the first one below limit that passes. The limit thus says how rare the behaviour may become. A test or subtest has one seed.
+// by the first one below limit that passes. The limit thus says how rare the behaviour may become: take a few times the mean distance
+// between two seeds that show it.
 func Require(t *testing.T, limit uint64, shows func(seed uint64) bool) uint64 {
 	t.Helper()
+	if _, again := callers.LoadOrStore(t, true); again {
+		t.Fatal("a test has one stored seed; give each claim its own subtest")
+	}
+	defer func() {
+		if t.Skipped() {
+			t.Error("the test was skipped before a seed had shown what it needs")
+		}
+	}()
+	failedBefore := t.Failed()
+	showsWithoutError := func(seed uint64) bool {
+		shown := shows(seed)
+		if t.Failed() && !failedBefore {
+			t.Fatalf("the test fails with seed %d", seed)
+		}
+		return shown
+	}
 	file := seedFile(filepath.Join(packageDir, "testdata", "seeds.txt"))
-	seed, err := file.choose(t.Name(), limit, *findSeeds, shows)
+	seed, err := file.choose(t.Name(), limit, *findSeeds, showsWithoutError)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,6 +58,8 @@ func (f seedFile) choose(test string, limit uint64, maySearch bool, shows func(s
 		return seed, nil
 	case maySearch:
 		return f.search(test, limit, shows)
+	case isStored && seed >= limit:
+		return 0, fmt.Errorf("the stored seed %d is not below the limit of %d; `make generate` searches for another", seed, limit)
 	case isStored:
 		return 0, fmt.Errorf("the stored seed %d does not show what this test needs; `make generate` searches for another", seed)
 	}
@@ -49,5 +72,5 @@ func (f seedFile) search(test string, limit uint64, shows func(seed uint64) bool
 			return seed, f.store(test, seed)
 		}
 	}
-	return 0, fmt.Errorf("none of the seeds 0 to %d shows what this test needs", limit-1)
+	return 0, fmt.Errorf("no seed below %d shows what this test needs", limit)
 }
