@@ -11,7 +11,6 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/symptom"
-	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -102,7 +101,6 @@ func TestTruncationIsExercised(t *testing.T) {
 }
 
 func TestOffByOneIsCaught(t *testing.T) {
-	testenv.Long(t)
 	mirrortest.CheckRules(t, protocol.Rules{
 		TruncationOffset: func(in protocol.TruncationInput) int64 { return in.Default + 1 },
 	}, mirrortest.WantViolation("log-matching"))
