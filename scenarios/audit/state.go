@@ -25,17 +25,15 @@ type mirrorState struct {
 
 // stateReplica is one replica of a __mirror_state partition.
 type stateReplica struct {
-	index  int32
-	states map[logdir.MirrorKey]logdir.StoredState
-	lmes   map[logdir.MirrorKey]logdir.LastMirrored
-	epoch  int32
-	end    int64
-
-	statesErr, lmesErr error
+	logdir.MirrorState
+	index int32
+	epoch int32
+	end   int64
+	err   error // why a part of it is not known
 }
 
 // readState loads the newest replica of each __mirror_state partition in the log directories. If one of the mirror's cannot be
-// read, the audit is inconclusive, because it may hide a failure.
+// read, or one of either side has an unknown layout, the audit is inconclusive, because it may hide a failure.
 func (in *input) readState(logDirs []string, r *Report) {
 	newest, readable := map[int32]*stateReplica{}, true
 	for _, dir := range logDirs {
@@ -43,8 +41,8 @@ func (in *input) readState(logDirs []string, r *Report) {
 			if old := newest[x.index]; old == nil || x.supersedes(old) {
 				newest[x.index] = x
 			}
-			if err := cmp.Or(x.statesErr, x.lmesErr); err != nil {
-				r.Warnings = append(r.Warnings, fmt.Sprintf("part of the %s's %s is ignored: %v", in.side, mirrorStateTopic, err))
+			if x.err != nil {
+				r.Warnings = append(r.Warnings, fmt.Sprintf("part of the %s's %s is ignored: %v", in.side, mirrorStateTopic, x.err))
 				readable = false
 			}
 		}
@@ -61,12 +59,13 @@ func (in *input) readState(logDirs []string, r *Report) {
 	var unreadable []string
 	for _, index := range indexes {
 		in.add(newest[index])
-		if newest[index].statesErr != nil {
+		if x := newest[index]; x.UnknownLayout || x.err != nil && in.side == Mirror {
 			unreadable = append(unreadable, fmt.Sprint(mirrorStateTopic, "-", index))
 		}
 	}
-	if in.side == Mirror && unreadable != nil {
-		r.Inconclusive = append(r.Inconclusive, "a FAILED partition could go unnoticed: cannot read the mirror's "+listNames(unreadable))
+	if unreadable != nil {
+		r.Inconclusive = append(r.Inconclusive,
+			fmt.Sprintf("a FAILED partition could go unnoticed: cannot read the %s's %s", in.side, listNames(unreadable)))
 	}
 }
 
@@ -88,7 +87,7 @@ func (in *input) lostState(newest map[int32]*stateReplica) (names []string) {
 // supersedes ranks the replicas of a partition by leader epoch, then by log end, then by being readable.
 func (x *stateReplica) supersedes(old *stateReplica) bool {
 	order := cmp.Or(cmp.Compare(x.epoch, old.epoch), cmp.Compare(x.end, old.end))
-	return order > 0 || order == 0 && x.statesErr == nil
+	return order > 0 || order == 0 && x.err == nil
 }
 
 // readStateReplicas reads the __mirror_state partitions in one log directory.
@@ -112,34 +111,32 @@ func readStateReplica(dir string, index int32, c logdir.Checkpoints) *stateRepli
 	x := &stateReplica{index: index}
 	files, _ := logdir.Open(dir) // the replay reports a bad segment, and needs no other file
 	x.epoch, x.end = files.Tail()
-	states, known, err := logdir.ReadStates(dir)
-	x.states, x.statesErr = states, err
-	x.lmes, x.lmesErr = logdir.ReadLastMirrored(dir)
-	if e := crashTail(err, files, c, x.end); e != nil && e.Damage == logdir.Torn && c.HighWatermark != logdir.Unknown {
-		x.statesErr, x.lmesErr = nil, nil
+	x.MirrorState, x.err = logdir.ReadMirrorState(dir)
+	if e := crashTail(x.err, files, c, x.end); e != nil && e.Damage == logdir.Torn && c.HighWatermark != logdir.Unknown {
+		x.err = nil
+	}
+	if x.err != nil { // a later record may have replaced any of them
+		x.LMEs = nil
 	}
 	switch {
-	case !known:
-		x.statesErr = errors.New(dir + " has a state record in an unknown layout")
-	case x.statesErr == nil && x.end < c.HighWatermark:
-		x.statesErr = fmt.Errorf("%s ends at offset %d, below its high watermark of %d", dir, x.end, c.HighWatermark)
-	}
-	if x.lmesErr != nil {
-		x.lmes = nil
+	case x.UnknownLayout:
+		x.err = errors.New(dir + " has a state record in an unknown layout")
+	case x.err == nil && x.end < c.HighWatermark:
+		x.err = fmt.Errorf("%s ends at offset %d, below its high watermark of %d", dir, x.end, c.HighWatermark)
 	}
 	return x
 }
 
 // add merges one partition of __mirror_state. If several mirrors have had a partition, the newest entry wins.
 func (m *mirrorState) add(x *stateReplica) {
-	for key, v := range x.states {
+	for key, v := range x.States {
 		id := partitionID{key.TopicID, key.Partition}
 		if old, ok := m.states[id]; !ok || cmp.Or(cmp.Compare(v.Timestamp, old.Timestamp), cmp.Compare(v.State, old.State)) > 0 {
 			m.states[id] = v
 		}
 		m.mirrored[key.TopicID] = true
 	}
-	for key, v := range x.lmes {
+	for key, v := range x.LMEs {
 		id := partitionID{key.TopicID, key.Partition}
 		if old, ok := m.stored[id]; !ok || cmp.Or(cmp.Compare(v.Timestamp, old.Timestamp), cmp.Compare(v.Epoch, old.Epoch)) > 0 {
 			m.stored[id] = v

@@ -102,6 +102,8 @@ func TestStatesInTheVerdict(t *testing.T) {
 			edits{stateDir: "states 0=STOPPED", "source/1/__mirror_state-0": "states 0=FAILED"}},
 		{"the source was once a mirror", 0, healthy, edits{"source/1/__mirror_state-0": "states 0=STOPPED"}},
 		{"an unknown layout", 4, "cannot read the mirror's __mirror_state-0", edits{stateDir: "states 0=MIRRORING 0=unheard-of"}},
+		{"an unknown layout on the source", 4, "cannot read the source's __mirror_state-0",
+			edits{"source/1/__mirror_state-0": "states 0=unheard-of"}},
 		{"torn by a crash", 0, healthy, edits{segment(stateDir, 0): tornState, "mirror/1" + watermarkFile: "entries __mirror_state 0 1"}},
 		{"a committed state is torn", 4, "could go unnoticed",
 			edits{segment(stateDir, 0): tornState, "mirror/1" + watermarkFile: "entries __mirror_state 0 2"}},

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"maps"
 	"strings"
@@ -77,14 +76,13 @@ func (s *site) readStored(ctx context.Context) (map[partitionID]stored, error) {
 		if p.Leader < 0 {
 			p.Leader = p.Replicas[0]
 		}
-		some, known, stateErr := logdir.ReadStates(p.dir(p.Leader))
-		lmes, lmeErr := logdir.ReadLastMirrored(p.dir(p.Leader))
-		if err := errors.Join(stateErr, lmeErr); err != nil {
+		held, err := logdir.ReadMirrorState(p.dir(p.Leader))
+		if err != nil {
 			return nil, err
 		}
-		maps.Copy(states, some)
-		unknown = unknown || !known
-		for key, lme := range lmes {
+		maps.Copy(states, held.States)
+		unknown = unknown || held.UnknownLayout
+		for key, lme := range held.LMEs {
 			if id := (partitionID{key.TopicID, key.Partition}); newest[id].lme == nil || newest[id].lme.Timestamp < lme.Timestamp {
 				newest[id] = stored{lme: &lme}
 			}

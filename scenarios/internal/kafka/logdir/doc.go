@@ -1,5 +1,5 @@
 // Package logdir reads the files in a Kafka broker's log directory: segments in record batch format v2 with any
-// compression codec, checkpoint files, and the positions stored in __mirror_state. It never writes.
+// compression codec, checkpoint files, and the states and LMEs in __mirror_state. It never writes.
 //
 // A [Reader] streams a partition of any size. For a small one:
 //

@@ -24,8 +24,7 @@ func FuzzRecords(f *testing.F) {
 		}
 		var n int64
 		for records.Reset(&b); records.Next(); n++ {
-			replayLastMirrored(map[MirrorKey]LastMirrored{}, &records.Record)
-			replayState(map[MirrorKey]StoredState{}, &records.Record)
+			newStateReadings().apply(&records.Record)
 			if records.Offset < b.Base+n || records.Offset > b.Last {
 				t.Fatalf("record %d of batch %d-%d has offset %d", n, b.Base, b.Last, records.Offset)
 			}

@@ -150,8 +150,9 @@ func TestPrototypeFiles(t *testing.T) {
 	if want := "3:data@0 4:abort@11 5:reset@11 6:data@11 7:reset@22 8:data@22 "; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
-	stored, err := ReadLastMirrored(mirrored + "failback/A-__mirror_state-0")
+	state, err := ReadMirrorState(mirrored + "failback/A-__mirror_state-0")
 	check(t, err)
+	stored := state.LMEs
 	if p := stored[MirrorKey{"m", "Wk0IarqNS9qja54vYsUjkg", 0}]; len(stored) != 1 || p.Epoch != 11 || p.Offset != -1 {
 		t.Errorf("stored positions: %v", stored)
 	}

@@ -1,8 +1,7 @@
 package logdir
 
 import (
-	"encoding/base64"
-	"encoding/binary"
+	"maps"
 
 	"mirrorsim/model/record"
 )
@@ -14,6 +13,13 @@ type MirrorKey struct {
 	Partition int32
 }
 
+// StoredState is a mirror partition's state.
+type StoredState struct {
+	State     record.State
+	Timestamp int64  // of the record, in milliseconds
+	Error     string // why the partition is FAILED, if that is stored
+}
+
 // LastMirrored is the last mirrored epoch and offset that a failover stored.
 type LastMirrored struct {
 	Epoch     int32
@@ -21,65 +27,70 @@ type LastMirrored struct {
 	Timestamp int64 // of the record, in milliseconds
 }
 
-// ReadLastMirrored replays a partition of __mirror_state and returns the positions that it holds. It reads the layout of
-// the July 2026 prototype, which has only the epoch, and the later layouts, in which the offset follows. With an error it
-// returns the positions up to there.
-func ReadLastMirrored(dir string) (map[MirrorKey]LastMirrored, error) {
-	stored := map[MirrorKey]LastMirrored{}
-	err := replay(dir, func(r *Record) bool { return replayLastMirrored(stored, r) })
-	return stored, err
+// MirrorState is what one partition of __mirror_state holds.
+type MirrorState struct {
+	States map[MirrorKey]StoredState
+	LMEs   map[MirrorKey]LastMirrored
+	// UnknownLayout says that the records have no certain meaning. Then LMEs is empty, and States has every key, as UNKNOWN.
+	UnknownLayout bool
 }
 
-// replay passes each data record of a __mirror_state partition to apply, which reports whether it knows the layout.
-func replay(dir string, apply func(*Record) bool) error {
+// ReadMirrorState replays a partition of __mirror_state. With an error, it returns what the records up to there hold.
+//
+// The builds of Kafka give the same record types to different records, and every record has version 0, so one record may fit two
+// layouts. A layout therefore counts only if every record of the partition fits it, and no other such layout reads them differently.
+func ReadMirrorState(dir string) (MirrorState, error) {
+	readings := newStateReadings()
 	segments, _, errs := listSegments(dir)
 	if len(errs) > 0 {
-		return errs[0]
+		return readings.result(), errs[0]
 	}
 	var records Records
-	return each(segments, func(b *Batch) error {
+	err := each(segments, func(b *Batch) error {
 		for records.Reset(b); b.Control == record.Data && records.Next(); {
-			if !apply(&records.Record) {
-				return b.corrupt("the __mirror_state record at offset %d has an unknown layout", records.Offset)
-			}
+			readings.apply(&records.Record)
 		}
 		return records.Err()
 	})
+	return readings.result(), err
 }
 
-// replayLastMirrored applies one record and reports whether its layout is known.
-//
-//	key:   int16 type, int16 length and mirror name, 16-byte topic id, int32 partition
-//	value: int16 version, int32 epoch, [int64 offset, further fields,] tagged fields
-func replayLastMirrored(stored map[MirrorKey]LastMirrored, r *Record) bool {
-	if len(r.Key) < 4 {
-		return false
+// stateReadings replays one partition under every layout.
+type stateReadings struct {
+	fitting map[*stateLayout]MirrorState // the layouts that every record so far has fitted
+	keys    map[MirrorKey]StoredState    // of all records, each as UNKNOWN
+}
+
+func newStateReadings() *stateReadings {
+	x := &stateReadings{fitting: map[*stateLayout]MirrorState{}, keys: map[MirrorKey]StoredState{}}
+	for _, layout := range stateLayouts {
+		x.fitting[layout] = MirrorState{States: map[MirrorKey]StoredState{}, LMEs: map[MirrorKey]LastMirrored{}}
 	}
-	if binary.BigEndian.Uint16(r.Key) != uint16(record.LastMirroredEpochs) {
-		return true
-	}
-	key, ok := parseMirrorKey(r.Key)
+	return x
+}
+
+func (x *stateReadings) apply(r *Record) {
+	recordType, key, ok := parseMirrorKey(r.Key)
 	if !ok {
-		return false
+		clear(x.fitting)
+		return
 	}
-	const epochOnly, withOffset = 2 + 4 + 1, 2 + 4 + 8 + 1
-	switch v := r.Value; {
-	case v == nil:
-		delete(stored, key)
-	case len(v) != epochOnly && len(v) < withOffset || binary.BigEndian.Uint16(v) != 0:
-		return false
-	case len(v) == epochOnly:
-		stored[key] = LastMirrored{int32At(v, 2), record.NoPosition, r.Timestamp}
-	default:
-		stored[key] = LastMirrored{int32At(v, 2), int64At(v, 6), r.Timestamp}
+	x.keys[key] = StoredState{State: record.Unknown, Timestamp: r.Timestamp}
+	for layout, state := range x.fitting {
+		if !layout.apply(state, recordType, key, r) {
+			delete(x.fitting, layout)
+		}
 	}
-	return true
 }
 
-func parseMirrorKey(key []byte) (MirrorKey, bool) {
-	idAt := len(key) - 16 - 4
-	if idAt < 4 || idAt != 4+int(binary.BigEndian.Uint16(key[2:])) {
-		return MirrorKey{}, false
+func (x *stateReadings) result() MirrorState {
+	unknown := MirrorState{States: x.keys, UnknownLayout: true}
+	agreed := unknown
+	for _, state := range x.fitting {
+		if !agreed.UnknownLayout && (!maps.Equal(state.States, agreed.States) || !maps.Equal(state.LMEs, agreed.LMEs)) {
+			return unknown
+		}
+		agreed = state
 	}
-	return MirrorKey{string(key[4:idAt]), base64.RawURLEncoding.EncodeToString(key[idAt : idAt+16]), int32At(key, idAt+16)}, true
+	return agreed
 }

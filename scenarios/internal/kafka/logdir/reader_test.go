@@ -106,9 +106,9 @@ func TestLastMirroredWithOffset(t *testing.T) {
 		{Kind: record.LastMirroredEpochs, Mirror: 2, Partition: p},
 		{Kind: record.LastMirroredEpochs, Mirror: 2, Partition: p, Tombstone: true},
 	})
-	got, err := ReadLastMirrored(files{"0.log": b.AppendV2(nil)}.write(t, t.TempDir()))
+	got, err := ReadMirrorState(files{"0.log": b.AppendV2(nil)}.write(t, t.TempDir()))
 	check(t, err)
-	if d := cmp.Diff(map[MirrorKey]LastMirrored{{"1", "AAAAAAAAAAAAAAAAAAAAAQ", 3}: {Epoch: 4, Offset: 1 << 40}}, got); d != "" {
+	if d := cmp.Diff(map[MirrorKey]LastMirrored{{"1", "AAAAAAAAAAAAAAAAAAAAAQ", 3}: {Epoch: 4, Offset: 1 << 40}}, got.LMEs); d != "" {
 		t.Errorf("(-want +got):\n%s", d)
 	}
 }
@@ -116,10 +116,10 @@ func TestLastMirroredWithOffset(t *testing.T) {
 func TestStatesInApacheLayout(t *testing.T) {
 	for state := range record.State(record.States) {
 		b := record.NewStates([]record.MirrorState{{Kind: record.MirrorPartitionState, Mirror: 1, State: state}})
-		got, known, err := ReadStates(files{"0.log": b.AppendV2(nil)}.write(t, t.TempDir()))
+		got, err := ReadMirrorState(files{"0.log": b.AppendV2(nil)}.write(t, t.TempDir()))
 		check(t, err)
-		if stored, ok := got[MirrorKey{"1", "AAAAAAAAAAAAAAAAAAAAAA", 0}]; !known || !ok || stored.State != state {
-			t.Errorf("wrote %v, read %v (layout known: %t)", state, got, known)
+		if stored, ok := got.States[MirrorKey{"1", "AAAAAAAAAAAAAAAAAAAAAA", 0}]; got.UnknownLayout || !ok || stored.State != state {
+			t.Errorf("wrote %v, read %+v", state, got)
 		}
 	}
 }
