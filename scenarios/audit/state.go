@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/internal/kafka/logdir"
 )
@@ -32,8 +33,8 @@ type stateReplica struct {
 	err   error // why a part of it is not known
 }
 
-// readState loads the newest replica of each __mirror_state partition in the log directories. If one of the mirror's cannot be
-// read, or one of either side has an unknown layout, the audit is inconclusive, because it may hide a failure.
+// readState loads the newest replica of each __mirror_state partition in the log directories. If one cannot be read or has an
+// unknown layout, the audit is inconclusive, because it may hide a failure.
 func (in *input) readState(logDirs []string, r *Report) {
 	newest, readable := map[int32]*stateReplica{}, true
 	for _, dir := range logDirs {
@@ -59,7 +60,7 @@ func (in *input) readState(logDirs []string, r *Report) {
 	var unreadable []string
 	for _, index := range indexes {
 		in.add(newest[index])
-		if x := newest[index]; x.UnknownLayout || x.err != nil && in.side == Mirror {
+		if newest[index].err != nil {
 			unreadable = append(unreadable, fmt.Sprint(mirrorStateTopic, "-", index))
 		}
 	}
@@ -130,16 +131,16 @@ func readStateReplica(dir string, index int32, c logdir.Checkpoints) *stateRepli
 // add merges one partition of __mirror_state. If several mirrors have had a partition, the newest entry wins.
 func (m *mirrorState) add(x *stateReplica) {
 	for key, v := range x.States {
-		id := partitionID{key.TopicID, key.Partition}
-		if old, ok := m.states[id]; !ok || cmp.Or(cmp.Compare(v.Timestamp, old.Timestamp), cmp.Compare(v.State, old.State)) > 0 {
-			m.states[id] = v
+		p := partitionID{key.TopicID, key.Partition}
+		if old, ok := m.states[p]; !ok || cmp.Or(cmp.Compare(v.Timestamp, old.Timestamp), cmp.Compare(v.State, old.State)) > 0 {
+			m.states[p] = v
 		}
 		m.mirrored[key.TopicID] = true
 	}
 	for key, v := range x.LMEs {
-		id := partitionID{key.TopicID, key.Partition}
-		if old, ok := m.stored[id]; !ok || cmp.Or(cmp.Compare(v.Timestamp, old.Timestamp), cmp.Compare(v.Epoch, old.Epoch)) > 0 {
-			m.stored[id] = v
+		p := partitionID{key.TopicID, key.Partition}
+		if old, ok := m.stored[p]; !ok || cmp.Or(cmp.Compare(v.Timestamp, old.Timestamp), cmp.Compare(v.Epoch, old.Epoch)) > 0 {
+			m.stored[p] = v
 		}
 	}
 }
@@ -165,5 +166,5 @@ func (a *partitionAudit) noteState(in *input) string {
 		a.result.add(Problem{Kind: MirrorFailed, Side: in.side},
 			"the %s's %s has the partition as FAILED: %.300s", in.side, mirrorStateTopic, cmp.Or(stored.Error, "no reason is stored"))
 	}
-	return stored.State.String()
+	return stored.State.Name(&id.Names{LogAlignment: true})
 }
