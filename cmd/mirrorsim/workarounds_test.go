@@ -31,7 +31,6 @@ func wantWorkarounds(t *testing.T, line string, exit int, names ...string) {
 		}
 		name, tested, words := parts[1], parts[2], parts[3]
 		printed = append(printed, name)
-		words = onOwnPage(name, words)
 		if !strings.HasPrefix(words, "No safe workaround is known") {
 			if !strings.Contains(words, ". Cost: ") {
 				t.Errorf("%s: no cost follows the action: %s", line, words)
@@ -45,11 +44,6 @@ func wantWorkarounds(t *testing.T, line string, exit int, names ...string) {
 	if code != exit || !slices.Equal(printed, names) {
 		t.Errorf("%s: exit %d with workarounds for %q, want exit %d with %q\n%s%s", line, code, printed, exit, names, out, diag)
 	}
-}
-
-// onOwnPage returns a command's words as the page of a finding has them. That page does not cite its own path.
-func onOwnPage(finding, words string) string {
-	return strings.ReplaceAll(words, "in docs/findings/"+finding+".md", "below")
 }
 
 // pageOfFinding returns the page that describes a finding, with single spaces between its words.
@@ -82,41 +76,9 @@ func TestEachWorkaroundAvoidsItsFlaw(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			wantWorkarounds(t, "scenarios verify --verbose --strict "+shippedWorkarounds+name+".scn", 1, name)
 			if slices.Contains(tested, name) {
-				wantText(t, "scenarios verify --seeds 5 "+shippedWorkarounds+name+"-avoided.scn", 0, "workaround for|"+deletedNote)
+				wantText(t, "scenarios verify --seeds 5 "+shippedWorkarounds+name+"-avoided.scn", 0, "workaround for")
 			}
 		})
-	}
-}
-
-// On the July build, clearing mirror.topics.exclude can erase the records of another topic.
-func TestWorkaroundsLeaveTheExclusionAlone(t *testing.T) {
-	const keepExclusion = "twice, by topic name, test a write to every partition, and leave `mirror.topics.exclude` alone"
-	clears := regexp.MustCompile(`(?i)\bclear .{0,40}exclu`)
-	for _, name := range []string{"failover-with-dead-source", "older-position"} {
-		page, keeps := pageOfFinding(t, name), regexp.MustCompile("numbered steps .* "+keepExclusion)
-		if !keeps.MatchString(page) {
-			t.Errorf("the page of %s does not match %q", name, keeps)
-		}
-		if advice := clears.FindString(page + contentOf(t, shippedWorkarounds+name+"-avoided.scn")); advice != "" {
-			t.Errorf("%s advises %q", name, advice)
-		}
-	}
-}
-
-// On the July build, each of these steps prevents a harm only at its place in the list.
-func TestTheDeadSourceWorkaroundKeepsItsOrder(t *testing.T) {
-	steps := regexp.MustCompile(strings.Join([]string{
-		"While the source is still up, run `--pause`",
-		"4. To fail over, run `--stop` twice", // older-position cites this number
-		"Wait for STOPPED, and write a test record to every partition",
-		"Leave `mirror.topics.exclude` alone",
-		"wait for its leader rebalance",
-		"`--create` the reverse mirror",
-		"Wait for STOPPED, and write a test record to every partition",
-		"To restore the standby",
-	}, ".*"))
-	if !steps.MatchString(pageOfFinding(t, "failover-with-dead-source")) {
-		t.Errorf("the page does not match %q", steps)
 	}
 }
 

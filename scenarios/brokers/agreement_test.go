@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -23,11 +24,10 @@ const seedsDir = "testdata/seeds"
 type agreement string
 
 const (
-	agreesPlainly     agreement = "agrees throughout"
-	agreesWithOptions agreement = "agrees throughout with the July build's options"
-	endsAtListed      agreement = "ends at a listed difference"
-	differsOtherwise  agreement = "differs otherwise"
-	incomplete        agreement = "is incomplete"
+	agreesPlainly    agreement = "agrees throughout"
+	endsAtListed     agreement = "ends at a listed difference"
+	differsOtherwise agreement = "differs otherwise"
+	incomplete       agreement = "is incomplete"
 )
 
 func agreementOf(r *drive.Run) agreement {
@@ -38,8 +38,6 @@ func agreementOf(r *drive.Run) agreement {
 		return endsAtListed
 	case c.Agreed < len(r.Steps) || r.Err != nil:
 		return incomplete
-	case len(c.Listed) > 0:
-		return agreesWithOptions
 	}
 	return agreesPlainly
 }
@@ -89,16 +87,15 @@ func TestDocumentedAgreementComesFromRecordedSeeds(t *testing.T) {
 	for i, a := range outcomes {
 		seeds[a] = append(seeds[a], first+i)
 	}
-	for _, a := range []agreement{agreesPlainly, agreesWithOptions, endsAtListed, differsOtherwise, incomplete} {
+	for _, a := range []agreement{agreesPlainly, endsAtListed, differsOtherwise, incomplete} {
 		t.Logf("%s: %v", a, seeds[a])
 	}
-	plainly, withOptions := len(seeds[agreesPlainly]), len(seeds[agreesWithOptions])
+	plainly := len(seeds[agreesPlainly])
 	for path, want := range map[string]string{
-		"../../README.md": fmt.Sprintf("at every step in %d of %d random failover scenarios, and in %d more with options",
-			plainly, len(files), withOptions),
-		"../../docs/fidelity.md": fmt.Sprintf("| `brokers --seeds %d --seed-start %d` | %d runs agree throughout, and %d more with "+
-			"the July build's options. Ended by a listed difference: %d. Other differences: %d. Incomplete: %d |",
-			len(files), first, plainly, withOptions, len(seeds[endsAtListed]), len(seeds[differsOtherwise]), len(seeds[incomplete])),
+		"../../README.md": fmt.Sprintf("at every step in %d of %d random failover scenarios", plainly, len(files)),
+		"../../docs/fidelity.md": fmt.Sprintf("| `brokers --seeds %d --seed-start %d` | %d runs agree throughout. "+
+			"Ended by a listed difference: %d. Other differences: %d. Incomplete: %d |",
+			len(files), first, plainly, len(seeds[endsAtListed]), len(seeds[differsOtherwise]), len(seeds[incomplete])),
 	} {
 		if !strings.Contains(prose(path), want) {
 			t.Errorf("%s must say: %s", path, want)
@@ -108,8 +105,7 @@ func TestDocumentedAgreementComesFromRecordedSeeds(t *testing.T) {
 
 func TestRecordedSeedsEndAtTheirListedDifference(t *testing.T) {
 	testenv.Long(t)
-	const bothWays, deleted = "mirrors that run in both directions", "deleting a mirror makes its stopped topics read-only"
-	for seed, want := range map[int]string{730119: bothWays, 730109: deleted} {
+	for seed, want := range map[int]string{1730010: "MIRROR_TOPIC_NOT_STOPPED", 1730012: "does not copy a partition"} {
 		run := replay(t, fmt.Sprintf("%s/seed-%d.yaml", seedsDir, seed))[0]
 		if c := run.Compare(run.Actual); c.Differs || !strings.Contains(strings.Join(c.Listed, "\n"), want) {
 			t.Errorf("seed %d: got %q, want %q", seed, c.Listed, want)
@@ -120,6 +116,18 @@ func TestRecordedSeedsEndAtTheirListedDifference(t *testing.T) {
 		if c := run.Compare(run.Actual); !c.Differs {
 			t.Errorf("seed %d with another log: got %q", seed, c.Listed)
 		}
+	}
+}
+
+func TestOnlyAStopInFailedIsListed(t *testing.T) {
+	run := replay(t, "../findings/evidence/failover-with-dead-source.yaml")[0]
+	c := run.Compare(run.Actual)
+	if c.Differs || !slices.Equal(c.Listed, []string{"the prototype accepts a stop in FAILED"}) {
+		t.Errorf("got %q", c.Listed)
+	}
+	setFact(run.Actual[c.Agreed], "B/t-0 state", "MIRRORING")
+	if c := run.Compare(run.Actual); !c.Differs {
+		t.Errorf("for an accepted stop that promotes nothing, got %q", c.Listed)
 	}
 }
 

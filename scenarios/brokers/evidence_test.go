@@ -1,6 +1,7 @@
 package brokers
 
 import (
+	"context"
 	"errors"
 	"os"
 	"path/filepath"
@@ -15,6 +16,7 @@ import (
 	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/brokers/internal/drive"
 	"mirrorsim/scenarios/brokers/internal/outcome"
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 )
 
@@ -36,7 +38,7 @@ func load(paths ...string) (scenarios []*format.Scenario) {
 func replay(t *testing.T, path string, sets ...string) (runs []*drive.Run) {
 	t.Helper()
 	scenario := strings.NewReplacer("evidence/", "", ".yaml", ".scn").Replace(filepath.ToSlash(path))
-	model := must((&Options{Sets: sets}).plan(load(scenario)))[0].Model
+	model := must((&Options{Sets: sets}).plan(t.Context(), load(scenario)))[0].Model
 	evidence := must(outcome.ParseEvidence(must(os.ReadFile(path))))
 	for _, run := range evidence.Runs {
 		trace, err := run.Trace(model.Script)
@@ -72,11 +74,15 @@ func TestModelAgreesWithEvidence(t *testing.T) {
 	testenv.Long(t)
 	for _, path := range append(must(filepath.Glob("testdata/*.yaml")), must(filepath.Glob("../findings/evidence/*.yaml"))...) {
 		t.Run(filepath.Base(path), func(t *testing.T) {
-			report, agreed := reportOn(replay(t, path)...), 0
+			runs := replay(t, path)
+			report, agreed := reportOn(runs...), 0
 			for _, r := range report.Runs {
 				if r.Model == agrees || r.Model == listed {
 					agreed++
 				}
+			}
+			if kafka := runs[0].Kafka; !strings.HasSuffix(kafka, " d9454425e8") {
+				t.Errorf("it was recorded on Kafka %s", kafka)
 			}
 			if agreed == 0 || 3*agreed < 2*len(report.Runs) {
 				t.Error(report.Text(false))
@@ -91,11 +97,9 @@ func restsOnItsSteps(s *format.Scenario) bool {
 	return s.Finding.Class == "kafka" || refused != nil && repro.Recorded(s.Name)
 }
 
-// hasOwnEvidence reports whether a finding needs a race or a fault that this package cannot set up. A test below checks the run that
-// has shown it.
-func hasOwnEvidence(s *format.Scenario) bool {
-	return slices.Contains([]string{"fetcher-of-a-deposed-leader", "stale-source-leader", "one-unreachable-broker-stops-offset-sync"}, s.Name)
-}
+// hasOwnEvidence reports whether a finding needs a race or a fault that this package cannot set up. Package pages checks the
+// transcripts that show it.
+func hasOwnEvidence(s *format.Scenario) bool { return findings.Paragraph(s, "Runs") != "" }
 
 func TestTranscriptsShowTheStoppedOffsetSync(t *testing.T) {
 	result := regexp.MustCompile(`RESULT (cut|healed|east2 dead)(?:, \w+| after \w+| and fenced [^:]*): (\d of 9) groups`)
@@ -128,8 +132,8 @@ func TestTranscriptsShowTheStaleSourceLeader(t *testing.T) {
 
 func TestARecordedSeedShowsTheDeposedFetcher(t *testing.T) {
 	testenv.Long(t)
-	run := replay(t, seedsDir+"/seed-730133.yaml")[0]
-	step := run.Compare(run.Actual).Agreed
+	run := replay(t, "testdata/july/deposed-fetcher.yaml")[0]
+	step := slices.IndexFunc(run.Actual, func(f outcome.Facts) bool { return f.Text()["B/t-0 follower"] != "" })
 	before, after := run.Actual[step-1].Text(), run.Actual[step].Text()
 	leader, follower := after["B/t-0 log"], after["B/t-0 follower"]
 	if before["B/t-0 state"] != "STOPPED" || after["B/t-0 state"] != "MIRRORING" || after["B/t-0 isr"] != before["B/t-0 isr"] {
@@ -151,9 +155,9 @@ func TestFindingStatusComesFromEvidence(t *testing.T) {
 		for _, path := range must(filepath.Glob("../findings/evidence/" + s.Name + ".yaml")) {
 			runs = replay(t, path)
 		}
-		shown, commit := 0, s.Finding.Version[strings.Index(s.Finding.Version, "@")+1:]
-		for i, r := range reportOn(runs...).Runs {
-			if strings.HasSuffix(runs[i].Kafka, commit) && slices.ContainsFunc(s.Wrong, func(w format.Wrong) bool {
+		shown := 0
+		for _, r := range reportOn(runs...).Runs {
+			if slices.ContainsFunc(s.Wrong, func(w format.Wrong) bool {
 				return w.Revision == outcome.Revision && slices.Contains(r.Reproduced, w.Property)
 			}) {
 				shown++
@@ -171,6 +175,26 @@ func TestCorrectFailbackPassesEveryRun(t *testing.T) {
 	}
 }
 
+func TestOnlyARecoveryRestartsACopyWithoutRetries(t *testing.T) {
+	report := reportOn(replay(t, "testdata/recover.yaml")...)
+	steps := report.Runs[0].Steps
+	i := slices.IndexFunc(steps, func(s Step) bool { return s.Do == "recover t in m" })
+	if report.Exit != 0 || steps[i-1].Brokers["B/t-0 state"] != "FAILED" || steps[i].Brokers["B/t-0 state"] != "MIRRORING" {
+		t.Error(report.Text(true))
+	}
+}
+
+func TestAnInterruptionEndsThePlanning(t *testing.T) {
+	ctx, interrupt := context.WithCancel(t.Context())
+	interrupt()
+	const century = "scenario x\ncluster A brokers=1\ncluster B brokers=1\ntopic t on A partitions=1 replicas=1\nmirror m from A to B\n" +
+		"start t in m\nwait 876000h\n"
+	s := must(format.Parse("x.scn", []byte(century)))
+	if _, err := Run(ctx, []*format.Scenario{s}, Options{}); !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v", err)
+	}
+}
+
 func TestWrongOptionIsAModelDifference(t *testing.T) {
 	testenv.Long(t)
 	report := reportOn(replay(t, "testdata/failback.yaml", "marker=none")...)
@@ -181,11 +205,11 @@ func TestWrongOptionIsAModelDifference(t *testing.T) {
 	}
 }
 
-// The model never answers the last commit of seed 2071.
+// With this option, the model never answers the last commit of seed 2071.
 func TestUnpredictedSeedDoesNotStopTheOthers(t *testing.T) {
 	testenv.Long(t)
-	o := Options{Seeds: []uint64{2071, 2}}
-	if runs := must(o.plan(nil)); len(runs) != 1 || newReport("", o.unpredicted).Exit != 4 {
+	o := Options{Seeds: []uint64{2071, 2}, Sets: []string{"stopped-sync=continue"}}
+	if runs := must(o.plan(t.Context(), nil)); len(runs) != 1 || newReport("", o.unpredicted).Exit != 4 {
 		t.Errorf("%d runs, and not run: %+v", len(runs), o.unpredicted)
 	}
 }
@@ -242,7 +266,7 @@ func TestReproducedViolationIsExplained(t *testing.T) {
 // As written, false-warning pauses too early. One step at a time, the pause succeeds.
 func TestWarningsComeFromTheComparedRun(t *testing.T) {
 	for path, want := range map[string]string{"testdata/false-warning.yaml": "", "testdata/failback.yaml": "",
-		"../findings/evidence/failover-with-dead-source.yaml": "stop t in m: was refused with INVALID_CLUSTER_MIRROR_STATE"} {
+		"../findings/evidence/two-way-patterns.yaml": "READ_ONLY_TOPIC"} {
 		if got := strings.Join(reportOn(replay(t, path)...).Runs[0].Warnings, "\n"); !strings.Contains(got, want) || want == "" && got != "" {
 			t.Errorf("%s: got %q, want %q", path, got, want)
 		}

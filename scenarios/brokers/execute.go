@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 
@@ -70,9 +71,9 @@ func realBrokers(home string, runs []*drive.Run) (driver, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, r := range runs {
-		if len(r.Scenario.Mirrors) > 0 && !kafka.Mirrors() {
-			return nil, fmt.Errorf("scenario %s needs cluster mirroring, but %s has no bin/%s", r.Scenario.Name, home, cluster.MirrorTool)
+	if i := slices.IndexFunc(runs, func(r *drive.Run) bool { return len(r.Scenario.Mirrors) > 0 }); i >= 0 {
+		if err := kafka.CheckMirroring(); err != nil {
+			return nil, fmt.Errorf("scenario %s needs cluster mirroring, but %w", runs[i].Scenario.Name, err)
 		}
 	}
 	return func(ctx context.Context, batch *drive.Batch, dir string, o drive.Observer) error {
@@ -106,7 +107,11 @@ func (x *execution) run(ctx context.Context, complete driver, runs []*drive.Run)
 		observer := drive.Observer{
 			Stepped: func() { x.advance(1) },
 			Waiting: x.waiting,
-			Ended:   func(r *drive.Run) { x.end(r, newResult(r, clusters)) },
+			Ended: func(r *drive.Run) {
+				if res := newResult(r, clusters); ctx.Err() == nil { // an interruption may have ended the comparison's simulations
+					x.end(r, res)
+				}
+			},
 		}
 		jobs.Go(func() error {
 			if running.Err() != nil {

@@ -37,7 +37,7 @@ type Options struct {
 // Run runs the scenarios. An error means that the input was refused, Kafka did not start or ctx was canceled. If runs had ended
 // by then, their report is returned with the error. No process that it started outlives it.
 func Run(ctx context.Context, scenarios []*format.Scenario, o Options) (*Report, error) {
-	runs, err := o.plan(scenarios)
+	runs, err := o.plan(ctx, scenarios)
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +62,7 @@ func (o *Options) log(line string) {
 }
 
 // plan simulates every scenario, and reports all that cannot run on brokers.
-func (o *Options) plan(scenarios []*format.Scenario) (runs []*drive.Run, refused error) {
+func (o *Options) plan(ctx context.Context, scenarios []*format.Scenario) (runs []*drive.Run, refused error) {
 	for _, seed := range o.Seeds {
 		s, err := outcome.Generate(seed)
 		if err != nil {
@@ -81,7 +81,10 @@ func (o *Options) plan(scenarios []*format.Scenario) (runs []*drive.Run, refused
 		if err != nil {
 			return nil, err
 		}
-		model, err := outcome.NewModel(s, design)
+		model, err := outcome.NewModel(ctx, s, design)
+		if ctx.Err() != nil {
+			return nil, ctx.Err()
+		}
 		generated := i >= len(scenarios)-len(o.Seeds)
 		if err != nil && generated { // not the user's mistake, so the others still run
 			o.unpredicted = append(o.unpredicted, Result{

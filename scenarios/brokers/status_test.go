@@ -59,7 +59,7 @@ func TestStatusGivesAnEstimateAndAFailureIsPrintedOnce(t *testing.T) {
 
 //test:race
 func TestStatusNamesTheOldestWait(t *testing.T) {
-	runs := must((&Options{}).plan(load("testdata/failback.scn", "testdata/stock.scn")))
+	runs := must((&Options{}).plan(t.Context(), load("testdata/failback.scn", "testdata/stock.scn")))
 	lines, ticks := make(chan string), make(chan time.Time)
 	x := &execution{options: &Options{Status: func(line string) { lines <- line }}, total: 9}
 	ctx, stop := context.WithCancel(t.Context())

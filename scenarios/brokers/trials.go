@@ -2,6 +2,7 @@ package brokers
 
 import (
 	"cmp"
+	"context"
 	"embed"
 	"errors"
 	"fmt"
@@ -50,7 +51,7 @@ func (v *verification) runs() (runs []*drive.Run) {
 }
 
 // planFix chooses the scenarios that test the fix of a finding, and simulates them.
-func (o Options) planFix(finding *format.Scenario) (*verification, error) {
+func (o Options) planFix(ctx context.Context, finding *format.Scenario) (*verification, error) {
 	fix, flaws := outcome.FixOf(finding)
 	if fix == nil {
 		return nil, fmt.Errorf("%s names no fix: give a finding from FINDINGS.md", finding.Name)
@@ -58,11 +59,11 @@ func (o Options) planFix(finding *format.Scenario) (*verification, error) {
 	v := &verification{finding: finding.Name, options: words(fix), flaws: flaws}
 	o.Protocol, o.Seeds = "", nil
 	o.Sets = slices.Concat(v.options, o.Sets)
-	if err := v.add(&o, finding, subject); err != nil || len(v.runs()) == 0 {
+	if err := v.add(ctx, &o, finding, subject); err != nil || len(v.runs()) == 0 {
 		return v, err // without a run of the finding, the others would prove nothing
 	}
 	for _, s := range variantsOf(finding) {
-		if err := v.add(&o, s, variant); err != nil {
+		if err := v.add(ctx, &o, s, variant); err != nil {
 			reason := err.Error()
 			if refusal, ok := errors.AsType[*outcome.Refusal](err); ok {
 				reason = refusal.Summary()
@@ -71,10 +72,10 @@ func (o Options) planFix(finding *format.Scenario) (*verification, error) {
 		}
 	}
 	for _, s := range v.scenarios() {
-		v.addWidened(&o, s)
+		v.addWidened(ctx, &o, s)
 	}
 	for _, s := range controlsOf(finding, v.options) {
-		if err := v.add(&o, s, control); err != nil {
+		if err := v.add(ctx, &o, s, control); err != nil {
 			return nil, err
 		}
 	}
@@ -90,8 +91,8 @@ func (v *verification) scenarios() (list []*format.Scenario) {
 }
 
 // add appends the trials of s. It fails if brokers cannot run s.
-func (v *verification) add(o *Options, s *format.Scenario, role string) error {
-	runs, c, err := v.simulate(o, s, role)
+func (v *verification) add(ctx context.Context, o *Options, s *format.Scenario, role string) error {
+	runs, c, err := v.simulate(ctx, o, s, role)
 	if err != nil {
 		return err
 	}
@@ -104,9 +105,9 @@ func (v *verification) add(o *Options, s *format.Scenario, role string) error {
 }
 
 // simulate returns the runs of s, and a check that is pending if they can tell something about the fix.
-func (v *verification) simulate(o *Options, s *format.Scenario, role string) ([]*drive.Run, Check, error) {
+func (v *verification) simulate(ctx context.Context, o *Options, s *format.Scenario, role string) ([]*drive.Run, Check, error) {
 	c := Check{Scenario: s.Name, Role: role, Verdict: pending}
-	runs, err := o.plan([]*format.Scenario{s})
+	runs, err := o.plan(ctx, []*format.Scenario{s})
 	if refusal, ok := errors.AsType[*outcome.Refusal](err); ok { // whoever verifies a fix did not write the scenario
 		return nil, c, refusal.WithoutAdvice()
 	}
@@ -125,7 +126,7 @@ func (v *verification) simulate(o *Options, s *format.Scenario, role string) ([]
 }
 
 // addWidened appends one variant of s with every widening under which it still runs and shows the flaw. It notes the others.
-func (v *verification) addWidened(o *Options, s *format.Scenario) {
+func (v *verification) addWidened(ctx context.Context, o *Options, s *format.Scenario) {
 	widest := *s
 	widest.Name += "-widened"
 	var runs []*drive.Run
@@ -136,7 +137,7 @@ func (v *verification) addWidened(o *Options, s *format.Scenario) {
 			continue
 		}
 		if err == nil {
-			if more, c, err := v.simulate(o, wider, variant); err == nil && c.Verdict == pending {
+			if more, c, err := v.simulate(ctx, o, wider, variant); err == nil && c.Verdict == pending {
 				widest, runs = *wider, more
 				continue
 			}

@@ -48,8 +48,8 @@ const (
 // and stops once a failure makes the answer certain. Options.Sets names further changes in the build; Protocol and Seeds are not used.
 // Errors are as for Run.
 func VerifyFix(ctx context.Context, finding *format.Scenario, o Options) (*Report, error) {
-	v, err := o.planFix(finding)
-	if err != nil {
+	v, err := o.planFix(ctx, finding)
+	if err = cmp.Or(ctx.Err(), err); err != nil {
 		return nil, err
 	}
 	return v.execute(ctx, &o)
@@ -70,7 +70,8 @@ func (v *verification) execute(ctx context.Context, o *Options) (*Report, error)
 	if len(results) == 0 {
 		return nil, err
 	}
-	return v.report(results), err
+	report := v.report(results)
+	return report, cmp.Or(err, ctx.Err()) // an interruption also ends the simulations behind the report
 }
 
 // find returns the first trial with the verdict and the role, or nil. An empty role stands for any.

@@ -20,9 +20,6 @@ import (
 	"mirrorsim/scenarios/textfile"
 )
 
-// july are the options of the July prototype that its recorded runs can show.
-var july = []string{"marker=epoch", "divergence=truncate", "epoch-floor=fenced-plus-one", "stopped-sync=continue"}
-
 // A build stands in for brokers: it fills in what a run observed.
 type build func(*drive.Run)
 
@@ -35,7 +32,8 @@ func simulated(mirror func(*format.Mirror), options ...string) build {
 			mirror(&s.Mirrors[i])
 		}
 		r.Actual, r.Faults, r.Err = nil, nil, nil
-		for _, facts := range must(script.Predict(must(runner.Choose(nil, outcome.Revision, options)).Config)).Trace {
+		design := must(runner.Choose(nil, outcome.Revision, options))
+		for _, facts := range must(script.Predict(runner.Options{Protocol: design.Config})).Trace {
 			r.Actual = append(r.Actual, maps.Clone(facts))
 		}
 	}
@@ -102,7 +100,7 @@ func driverOf(b build) driver {
 
 func plannedFix(t *testing.T, name string) *verification {
 	t.Helper()
-	v, err := Options{}.planFix(finding(name))
+	v, err := Options{}.planFix(t.Context(), finding(name))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -139,8 +137,7 @@ func recordedIn(dir string) build {
 func TestFixVerdicts(t *testing.T) {
 	testenv.Long(t)
 	v := plannedFix(t, "retention-after-failover")
-	const skip = "stopped-sync=skip"
-	unpatched, patched := simulated(nil, july...), simulated(nil, append(july, skip)...)
+	unpatched, patched := simulated(nil, "stopped-sync=continue"), simulated(nil, "stopped-sync=skip")
 	for _, test := range []struct {
 		name            string
 		build           build
@@ -149,7 +146,6 @@ func TestFixVerdicts(t *testing.T) {
 	}{
 		{"unpatched", unpatched, present, "retention-after-failover: after `config t on A retention.ms=1000`, B/t retention.ms is 1000", 1},
 		{"patched", patched, fixed, "runs match the model", 0},
-		{"later code", simulated(nil), fixed, "", 0},
 		{"half a fix", patched.except("source-deleted", unpatched), present, "source-deleted-after-failover: ", 1},
 		{"fault in a control", patched.except("control-outage", func(r *drive.Run) {
 			r.Faults = []drive.Fault{{Message: "lost-write"}}
@@ -178,7 +174,6 @@ func TestControlsDetectARemovedFeature(t *testing.T) {
 		"control-topic-sync: after `start":          simulated(func(m *format.Mirror) { m.ExcludeConfigs = []string{".*"} }),
 		"control-offset-sync":                       simulated(func(m *format.Mirror) { m.NoGroups = []string{".*"} }),
 		"control-discovery":                         simulated(func(m *format.Mirror) { m.Include = nil }),
-		"control-topic-sync: after `create-part":    simulated(nil).except("control-topic-sync", without("B/t-1")),
 		"control-failback: after `start t in back":  simulated(nil).except("control-failback", refusesFailbackOf("A/t-2")),
 		"control-no-recopy: after `start t in back": simulated(nil).except("control-no-recopy", recopies),
 		"control-topic-sync: after `delete":         simulated(nil, "source-deleted=stay"),
@@ -205,10 +200,10 @@ func TestFixedListsWhatItDidNotTest(t *testing.T) {
 	}
 }
 
-// The recorded run first differs in its LME, which is not what the finding is about. Two variants cannot run on brokers.
+// The run first differs in its LME, which is not what the finding is about. Two variants cannot run on brokers.
 func TestAFailureLeadsWithTheSymptomAndGivesNoAdvice(t *testing.T) {
 	testenv.Long(t)
-	text := verify(t, plannedFix(t, "failover-with-dead-source"), recordedIn("../findings/evidence")).Text(false)
+	text := verify(t, plannedFix(t, "failover-with-dead-source"), simulated(nil)).Text(false)
 	for _, want := range []string{
 		"): still present\n  Failover is refused when the source is dead: B/t-0 is FAILED and cannot reach its source A",
 		"\n  failover-with-dead-source: after `stop t in m`, B/t-0 lme is none",
@@ -222,6 +217,7 @@ func TestAFailureLeadsWithTheSymptomAndGivesNoAdvice(t *testing.T) {
 
 func TestASymptomNamesNoOptionOfTheModel(t *testing.T) {
 	r := replay(t, "../findings/evidence/failed-and-never-stopped.yaml")[0]
+	simulated(nil)(r)
 	got := (&trial{Check: Check{Verdict: present}, run: r}).symptom()
 	if !strings.Contains(r.Compare(r.Actual).Worst, "stop-from=any") || !strings.HasSuffix(got, "cannot be stopped in that state") {
 		t.Errorf("got %q for %q", got, r.Compare(r.Actual).Worst)
@@ -266,7 +262,7 @@ func TestAFixOfSomeCodePathsIsStillPresent(t *testing.T) {
 		"partition-added-at-the-old-source": {"partition-added-then-matched": "lookup-missing=minus-one source-lacks=keep-log"},
 	} {
 		v := plannedFix(t, name)
-		whole := slices.Concat(july, v.options)
+		whole := v.options
 		for path, lacking := range paths {
 			partial := simulated(nil, slices.Concat(whole, strings.Fields(lacking))...)
 			report := verify(t, v, simulated(nil, whole...).except(path, partial))
@@ -286,7 +282,7 @@ func TestAFixForOnlyOneOfSeveralIsStillPresent(t *testing.T) {
 		"retention-after-failover": "partitions-synced-after-failover-widened",
 	} {
 		v := plannedFix(t, name)
-		report := verify(t, v, simulated(nil, slices.Concat(july, v.options)...).except(widened, recordedIn("testdata/patched")))
+		report := verify(t, v, simulated(nil, v.options...).except(widened, recordedIn("testdata/patched")))
 		if f := report.Fix; f.Verdict != present || !strings.HasPrefix(f.Reason, widened) ||
 			!strings.HasPrefix(f.Symptom, finding(strings.TrimSuffix(widened, "-widened")).Title.Text) {
 			t.Error(report.Text(false))
@@ -311,7 +307,7 @@ func TestAKafkaBugIsVerifiedWithoutMirrors(t *testing.T) {
 func TestVerifyStopsWhenTheAnswerIsCertain(t *testing.T) {
 	testenv.Long(t)
 	var lines []string
-	o := &Options{driver: driverOf(simulated(nil, july...)), Ended: func(line string) { lines = append(lines, line) }}
+	o := &Options{driver: driverOf(simulated(nil, "stopped-sync=continue")), Ended: func(line string) { lines = append(lines, line) }}
 	report := must(plannedFix(t, "retention-after-failover").execute(t.Context(), o))
 	if len(lines) != 1 || lines[0] != "finding retention-after-failover: still present" {
 		t.Errorf("printed %q", lines)
@@ -381,11 +377,11 @@ func TestAListedDifferenceIsNotAFix(t *testing.T) {
 	v := plannedFix(t, "two-way-patterns")
 	report := verify(t, v, simulated(nil, "discovery=skip-copies").except("control-outage", func(r *drive.Run) {
 		r.Actual = r.Actual[:3]
-		setFact(r.Actual[2], "B/t-0 state", "")
+		setFact(r.Actual[2], "B/t-0 state", "FAILED")
 		setFact(r.Actual[2], "B/t-0 log", "empty")
-		setFact(r.Actual[2], "B/t-0 offsets", "start=0 lso=0 hw=0")
+		setFact(r.Actual[2], "B/t-0 offsets", "start=1 lso=1 hw=1")
 	}))
-	if fix := report.Fix; fix.Verdict != inconclusive || !strings.Contains(fix.Reason, "race: a new copy stays in UNKNOWN") {
+	if fix := report.Fix; fix.Verdict != inconclusive || !strings.Contains(fix.Reason, "skips to its source's log start offset") {
 		t.Error(report.Text(false))
 	}
 }
@@ -415,7 +411,7 @@ func TestEveryReproducedFindingCanBeVerified(t *testing.T) {
 		t.Run(file.Name, func(t *testing.T) {
 			t.Parallel()
 			v := plannedFix(t, file.Name)
-			if report := verify(t, v, simulated(nil, slices.Concat(july, v.options)...)); report.Fix.Verdict != fixed {
+			if report := verify(t, v, simulated(nil, v.options...)); report.Fix.Verdict != fixed {
 				t.Fatalf("with the fix:\n%s", report.Text(false))
 			}
 			if report := verify(t, v, recordedIn("../findings/evidence")); report.Fix.Verdict != present {

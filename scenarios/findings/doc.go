@@ -10,6 +10,8 @@
 //
 //   - "Finding:" states the flaw.
 //   - "Note:" gives details and the limits of the evidence. It is optional.
+//   - "Runs:" links to the transcripts that show the flaw on the December build, if no other evidence does. It is optional.
+//   - "Trunk:" says which part of the cause Apache Kafka's trunk has merged. It is absent if none.
 //   - "Workaround:" says how an operator can avoid the flaw without a patch, or that no way is known. The action and its conditions come
 //     first, and then "Cost:". Check the action against the differences from real brokers in docs/fidelity.md. It is one paragraph without
 //     links, because commands print it too. docs/examples/workarounds/NAME.scn meets the flaw. A variant has only a workaround of its own.
@@ -43,6 +45,13 @@
 // The fix line sums up the rules. The cost line has every change to the wire or to stored records, and any version gate. It also names
 // each finding whose scenario, or a variant's, passes without the fix and fails with it.
 //
-// The classes design, prototype and kafka count as flaws. The classes question, interpretation, operator and fixed do not. The
-// likelihood is optional: common, occasional or rare. Class and likelihood are model-labelled: a language model judged them.
+// The classes design, prototype and kafka count as flaws, unless they have upstream=fixed. The classes question, interpretation,
+// operator and fixed do not. The likelihood is optional: common, occasional or rare. Class and likelihood are model-labelled: a language
+// model judged them.
+//
+// A finding of mirroring has upstream=reproduced, fixed or read, each of which refers to the December build, showuon/kafka d9454425e8.
+// So do the names in its evidence line. The version of a fixed finding is the commit of the fix if that is known, and else that build.
+//
+// The directory unmodelled has the comment and metadata of each flaw that the model does not have, and the one cluster line that the
+// parser needs. Only the pages read those files.
 package findings

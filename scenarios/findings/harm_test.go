@@ -13,6 +13,7 @@ import (
 // readFromTheTrace lists the findings whose harm is in the run's trace, but is not what a checker reports.
 var readFromTheTrace = map[string]string{
 	"mirrored-in-a-circle": "A truncates its record and copies it back",
+	"stale-source-leader":  "B lacks five records at lag 0, which any failover loses",
 }
 
 // A root cause's harm is no worse than what the command on its page shows, if the scenario goes on to the liveness phase. A variant

@@ -8,7 +8,7 @@ import (
 )
 
 // paragraphLabel matches the start of each paragraph, except the first.
-var paragraphLabel = regexp.MustCompile(`\n(Finding|Note|Workaround|Workaround tested|Workaround details|` +
+var paragraphLabel = regexp.MustCompile(`\n(Finding|Note|Runs|Trunk|Workaround|Workaround tested|Workaround details|` +
 	`Steps|Observed|Options|Rules|Costs|Alternative|Tested|Tested in part|Related):[ \n]`)
 
 // Outline returns the first paragraph, which has no label.

@@ -11,8 +11,8 @@ type Finding struct {
 	Class    string // a flaw: design, prototype or kafka (released, without mirroring); else question, interpretation, operator or fixed
 	Harm     string // failover, divergence, loss, unavailable, consumers, misconfiguration, recopy or bookkeeping
 	Basis    string // text (the KIP), code (the prototype) or interpretation (ours)
-	Upstream string // reproduced, read, documented or simulation
-	Version  string // the version that reproduced the flaw; set only if Upstream is "reproduced"
+	Upstream string // reproduced, fixed, read, documented or simulation
+	Version  string // the version that reproduced or fixed the flaw; set only with those values of Upstream
 	Cause    string // the scenario that describes the root cause; empty if this one does
 
 	Likelihood string // of the harm: common, occasional or rare; empty if it is not rated
@@ -67,7 +67,7 @@ func (f *Finding) options() []findingOption {
 			[]string{"failover", "divergence", "loss", "unavailable", "consumers", "misconfiguration", "recopy", "bookkeeping"}},
 		{"likelihood", &f.Likelihood, false, []string{"common", "occasional", "rare"}},
 		{"basis", &f.Basis, true, []string{"text", "code", "interpretation"}},
-		{"upstream", &f.Upstream, true, []string{"reproduced", "read", "documented", "simulation"}},
+		{"upstream", &f.Upstream, true, []string{"reproduced", "fixed", "read", "documented", "simulation"}},
 		{"version", &f.Version, false, nil},
 		{"cause", &f.Cause, false, nil},
 	}
@@ -97,8 +97,8 @@ func parseFinding(l *line) {
 			l.fail(*o.value, "unknown value of "+o.key, o.values...)
 		}
 	}
-	if (f.Upstream == "reproduced") != (f.Version != "") {
-		l.fail("", "upstream=reproduced and version=VERSION must be given together")
+	if (f.Upstream == "reproduced" || f.Upstream == "fixed") != (f.Version != "") {
+		l.fail("", "version=VERSION and upstream=reproduced or upstream=fixed must be given together")
 	}
 	l.p.s.Finding = f
 }

@@ -2,7 +2,6 @@ package pages
 
 import (
 	"cmp"
-	"strings"
 
 	"mirrorsim/scenarios/findings"
 )
@@ -18,14 +17,14 @@ func (e *entry) Explanation() string { return e.paragraph("Finding") }
 // Note has the limits of the evidence and other details, which only the finding's own page prints. It may be empty.
 func (e *entry) Note() string { return e.paragraph("Note") }
 
+// Runs links to the transcripts that show the flaw on the December build. It is empty if other evidence shows it, or none.
+func (e *entry) Runs() string { return e.paragraph("Runs") }
+
+// Trunk says which part of the cause Apache Kafka's trunk has merged. It is empty if none.
+func (e *entry) Trunk() string { return e.paragraph("Trunk") }
+
 // Workaround says how an operator can avoid the flaw without a patch. It may be nil.
 func (e *entry) Workaround() *findings.Workaround { return findings.WorkaroundIn(e.Scenario) }
-
-// WorkaroundAdvice is the advice of the workaround, for its own page. Where a command gives the path of that page, the page points to
-// the details that follow.
-func (e *entry) WorkaroundAdvice() string {
-	return strings.ReplaceAll(e.Workaround().Advice, "in "+findingsDir+"/"+e.Name+".md", "below")
-}
 
 // WorkaroundDetails has the steps and links that only the page adds to the workaround. It may be empty.
 func (e *entry) WorkaroundDetails() string { return e.paragraph("Workaround details") }

@@ -14,7 +14,7 @@ import (
 //go:embed findings.tmpl finding.tmpl
 var templateFiles embed.FS
 
-// labels are the pages' words for a finding's class, harm and upstream status.
+// labels are the pages' words for a finding's class and harm.
 var labels = map[string]string{
 	"kafka": "Kafka bug", "design": "design flaw", "prototype": "prototype bug", "question": "question for the KIP",
 	"interpretation": "result of our interpretation of the KIP", "operator": "operator mistake", "fixed": "fixed upstream",
@@ -28,14 +28,15 @@ var labels = map[string]string{
 	"recopy":           property.NeedlessRecopy.String(),
 	"misconfiguration": property.Hazard.String() + " (wrong configs)",
 	"bookkeeping":      property.Hazard.String(),
-
-	"reproduced": "reproduced on the prototype", "read": "read in upstream code", "documented": "documented", "simulation": "simulation only",
 }
+
+// statuses are the pages' words for what is known about the December build. A commit follows them.
+var statuses = map[string]string{"reproduced": "reproduced on", "fixed": "fixed in", "read": "read in"}
 
 // ranking is the data of the templates. Every root cause is in exactly one of its lists, in rank order.
 type ranking struct {
-	Recorded, OtherFlaws []*entry
-	NotFlaws             []*entry
+	Reproduced, Read []*entry // the flaws
+	NotFlaws, Fixed  []*entry
 }
 
 // rank runs the model for each finding that has recorded steps, so the pages share its result.
@@ -43,28 +44,35 @@ var rank = sync.OnceValues(func() (r ranking, err error) {
 	causes, err := rootCauses()
 	for _, e := range causes {
 		switch {
+		case e.Fixed():
+			r.Fixed = append(r.Fixed, e)
 		case !e.Flaw():
 			r.NotFlaws = append(r.NotFlaws, e)
-		case e.Recording != nil || e.DescribedSteps() != "":
-			r.Recorded = append(r.Recorded, e)
+		case e.Finding.Upstream == "reproduced":
+			r.Reproduced = append(r.Reproduced, e)
 		default:
-			r.OtherFlaws = append(r.OtherFlaws, e)
+			r.Read = append(r.Read, e)
 		}
 	}
 	return r, err
 })
 
 // Flaws returns the root causes that count as flaws.
-func (r ranking) Flaws() []*entry { return slices.Concat(r.Recorded, r.OtherFlaws) }
+func (r ranking) Flaws() []*entry { return slices.Concat(r.Reproduced, r.Read) }
 
 // All returns every root cause.
-func (r ranking) All() []*entry { return slices.Concat(r.Flaws(), r.NotFlaws) }
+func (r ranking) All() []*entry { return slices.Concat(r.Flaws(), r.NotFlaws, r.Fixed) }
+
+// Modelled returns the root causes that have a scenario.
+func (r ranking) Modelled() []*entry {
+	return slices.DeleteFunc(r.All(), func(e *entry) bool { return e.Violation == nil })
+}
 
 // readmeRows is how many findings the README lists.
 const readmeRows = 7
 
 // Top returns the README's findings.
-func (r ranking) Top() []*entry { return r.Recorded[:min(readmeRows, len(r.Recorded))] }
+func (r ranking) Top() []*entry { return r.Reproduced[:min(readmeRows, len(r.Reproduced))] }
 
 // findingsPage returns FINDINGS.md. The tests of packages findings and brokers verify what the scenario files claim.
 func findingsPage() (string, error) { return renderRanking("findings.tmpl") }
@@ -98,6 +106,7 @@ func renderRanking(name string) (string, error) {
 var templates = sync.OnceValues(func() (*template.Template, error) {
 	return template.New("").Funcs(template.FuncMap{
 		"label":    func(value string) string { return labels[value] },
+		"december": func() string { return december },
 		"upper":    upper,
 		"anchor":   anchor,
 		"linked":   linkFindings,

@@ -62,10 +62,13 @@ func TestFindingsPageIsShort(t *testing.T) {
 
 func TestPagesStateTheHarmThatTheirCommandPrints(t *testing.T) {
 	testenv.Long(t)
-	for _, e := range must(rank()).All() {
+	for _, e := range must(rank()).Modelled() {
 		design := must(new(runner.Design).Under(e.Violation))
 		r := must(runner.Run(e.Scenario, runner.Options{Protocol: design.Config, CrossCheck: true}))
 		stated, _, _ := strings.Cut(labels[e.Finding.Harm], " (")
+		if e.Name == "stale-source-leader" { // its steps go on to the failover, and its page says what the shorter scenario prints
+			_, stated, _ = strings.Cut(strings.TrimSuffix(flatten(e.Note()), `".`), `its report says "`)
+		}
 		if printed := runner.Worst(r.Verdicts...).Harm.String(); stated != printed {
 			t.Errorf("the page says %q, but %s prints %q", stated, e.Command(), printed)
 		}
@@ -94,7 +97,7 @@ func TestPagesExplainTheirOptions(t *testing.T) {
 
 func TestOptionRowsReferOnlyToRowsOfTheirPage(t *testing.T) {
 	vague := regexp.MustCompile(`^Also |\(see |\b(As|Then as) [a-z-]+[,.]`)
-	for _, e := range must(rank()).All() {
+	for _, e := range must(rank()).Modelled() {
 		rows := must(e.Options())
 		for _, row := range rows {
 			if vague.MatchString(row.Answer) {
@@ -109,10 +112,10 @@ func TestOptionRowsReferOnlyToRowsOfTheirPage(t *testing.T) {
 	}
 }
 
-func TestReproducedFindingsNameTheirCode(t *testing.T) {
+func TestFindingsNameTheirCode(t *testing.T) {
 	method := regexp.MustCompile("`[A-Z]\\w+\\.\\w+`")
 	for _, e := range must(rank()).All() {
-		if e.Finding.Upstream == "reproduced" && !method.MatchString(e.Evidence.Text) {
+		if !method.MatchString(e.Evidence.Text) {
 			t.Errorf("%s: the evidence line names no method", e.Name)
 		}
 	}
@@ -120,7 +123,7 @@ func TestReproducedFindingsNameTheirCode(t *testing.T) {
 
 func TestReadmeHasTheTopOfTheRanking(t *testing.T) {
 	var want, rows []string
-	for _, e := range must(rank()).Recorded[:readmeRows] {
+	for _, e := range must(rank()).Reproduced[:readmeRows] {
 		want = append(want, anchor(e.Title.Text))
 	}
 	for _, row := range regexp.MustCompile(`(?m)^\| \[[^]]+\]\(FINDINGS.md#(.+?)\)`).FindAllStringSubmatch(prose(root+"README.md"), -1) {
@@ -147,18 +150,41 @@ func TestEveryKafkaBugIsRecordedAndCounted(t *testing.T) {
 	}
 }
 
-func TestRecordedFindingsAreComplete(t *testing.T) {
-	for _, e := range must(rank()).Recorded {
-		_, version, _ := strings.Cut(e.Finding.Version, "@")
-		switch {
-		case version == "":
-			t.Errorf("%s has steps, but no version", e.Name)
-		case e.Recording != nil && version != e.Recording.Version && !strings.HasPrefix(e.Recording.Commit, version):
-			t.Errorf("%s affects %q, but its steps ran on %s %s", e.Name, e.Finding.Version, e.Recording.Version, e.Recording.Commit)
+// Package brokers checks the status of a finding against the runs of that command.
+func TestEveryStatusHasItsEvidence(t *testing.T) {
+	status := regexp.MustCompile(`^((reproduced on|read in) ` + december + `|fixed in \w{10})$`)
+	for _, root := range must(rank()).All() {
+		for _, e := range append([]*entry{root}, root.Variants...) {
+			reproduced := e.Finding.Upstream == "reproduced"
+			switch r := e.Recording; {
+			case e.Finding.Class == "kafka":
+				if r != nil && (r.Version != e.Commit() || r.Flawed != r.Runs) {
+					t.Errorf("%s is %s, but its recording is %+v", e.Name, e.Status(), r)
+				}
+			case !status.MatchString(e.Status()):
+				t.Errorf("%s is %q", e.Name, e.Status())
+			case r != nil && (r.Commit != december || reproduced != (r.Flawed > 0)):
+				t.Errorf("%s is %s, but %d runs on %s show it", e.Name, e.Status(), r.Flawed, r.Commit)
+			case reproduced && !e.HasBrokerRuns() && e.Runs() == "" && (r == nil || r.Runs < 3):
+				t.Errorf("%s is %s, but has fewer than three recorded runs", e.Name, e.Status())
+			}
 		}
+	}
+}
+
+func TestReproducedFlawsAreRated(t *testing.T) {
+	for _, e := range must(rank()).Reproduced {
 		if e.Finding.Likelihood == "" {
 			t.Errorf("%s has no likelihood", e.Name)
 		}
+	}
+}
+
+func TestFixedFlawsComeLast(t *testing.T) {
+	page := must(findingsPage())
+	last := page[strings.LastIndex(page, "\n## "):]
+	if want := "(`failover-with-dead-source`): fixed in dba9a0409c"; !strings.Contains(last, want) {
+		t.Errorf("want %q in:%s", want, last)
 	}
 }
 

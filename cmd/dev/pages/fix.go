@@ -30,7 +30,7 @@ func (e *entry) Required() (string, error) {
 
 // pageOf returns the first root cause whose own option this is, or "". Its page has the rules of that option.
 func (r ranking) pageOf(option format.Set) string {
-	all := r.All()
+	all := r.Modelled()
 	if i := slices.IndexFunc(all, func(e *entry) bool { return e.fixOptions()[0] == option }); i >= 0 {
 		return all[i].Name
 	}

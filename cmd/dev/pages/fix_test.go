@@ -75,7 +75,7 @@ func TestAWholeFixPassesAndBreaksOnlyTheFindingsThatItsCostLinks(t *testing.T) {
 	for _, file := range findings.All() {
 		scenarios = append(scenarios, must(file.Scenario()))
 	}
-	for _, e := range must(rank()).All() {
+	for _, e := range must(rank()).Modelled() {
 		t.Run(e.Name, func(t *testing.T) {
 			flawed, fixed := e.configWith(nil), e.configWith(e.fixOptions())
 			if why := failure.of(e.Scenario, fixed); why != "" {
@@ -104,7 +104,7 @@ func TestAFixThatRestartsLogsAlsoChecksEmptyFollowers(t *testing.T) {
 		"empty-isr-member-restarts":       {Key: "follower-restart", Token: "no-overlap"},
 	} {
 		s := testScenario(name)
-		pages := slices.DeleteFunc(must(rank()).All(), func(e *entry) bool { return !slices.Contains(e.fixOptions(), restart) })
+		pages := slices.DeleteFunc(must(rank()).Modelled(), func(e *entry) bool { return !slices.Contains(e.fixOptions(), restart) })
 		if len(pages) == 0 {
 			t.Errorf("%s: no fix has %s=%s", name, restart.Key, restart.Token)
 		}
@@ -122,7 +122,7 @@ func TestAFixThatRestartsLogsAlsoChecksEmptyFollowers(t *testing.T) {
 
 func pagesByName() map[string]*entry {
 	pages := map[string]*entry{}
-	for _, e := range must(rank()).All() {
+	for _, e := range must(rank()).Modelled() {
 		pages[e.Name] = e
 	}
 	return pages
@@ -190,7 +190,7 @@ func TestComparingLogsFirstBlocksAFailoverFromALeaderlessSource(t *testing.T) {
 
 // requirementsOf returns the options that every finding with this fix lists. It returns nil if no finding has this fix.
 func (r ranking) requirementsOf(fix format.Set) (common []format.Set) {
-	for _, e := range r.All() {
+	for _, e := range r.Modelled() {
 		switch options := e.fixOptions(); {
 		case options[0] != fix:
 		case common == nil:
@@ -205,7 +205,7 @@ func (r ranking) requirementsOf(fix format.Set) (common []format.Set) {
 func TestAWholeFixIncludesTheRequirementsOfItsOptions(t *testing.T) {
 	testenv.Long(t)
 	r := must(rank())
-	for _, e := range r.All() {
+	for _, e := range r.Modelled() {
 		options := e.fixOptions()
 		for _, option := range options {
 			missing := slices.DeleteFunc(r.requirementsOf(option), func(s format.Set) bool { return slices.Contains(options, s) })
@@ -217,7 +217,7 @@ func TestAWholeFixIncludesTheRequirementsOfItsOptions(t *testing.T) {
 }
 
 func TestAWholeFixIncludesTheOptionsOfItsWrongLine(t *testing.T) {
-	for _, e := range must(rank()).All() {
+	for _, e := range must(rank()).Modelled() {
 		for i, set := range e.Violation.Mend {
 			if at := slices.Index(e.fixOptions(), format.Set{Key: set.Key, Token: set.Token}); at != i {
 				t.Errorf("%s: want its options to begin with%s", e.Name, setFlags(e.Violation.Mend))

@@ -19,9 +19,6 @@ var update = flag.Bool("update", false, "rewrite the generated pages")
 // scenariosPage runs every case under every revision, so the tests share it.
 var scenariosPage = sync.OnceValues(Page)
 
-// root is the repository's directory.
-const root = "../../../"
-
 // TestPages: the generated pages are what the catalogue and the runs give. With -update it rewrites them.
 func TestPages(t *testing.T) {
 	testenv.Long(t)

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -15,7 +17,7 @@ import (
 // entry is a finding as the pages print it.
 type entry struct {
 	*format.Scenario
-	Violation *format.Wrong // under the latest revision that has the flaw
+	Violation *format.Wrong // under the latest revision that has the flaw; nil if the model does not have it
 	Variants  []*entry
 
 	// Both are nil unless the finding's steps have run on Kafka.
@@ -23,9 +25,24 @@ type entry struct {
 	Recording *repro.Recording
 }
 
+// root is the repository's directory.
+const root = "../../../"
+
+// december is the commit of showuon/kafka on which the findings of mirroring were run and read.
+const december = "d9454425e8"
+
 // Flaw reports whether the finding counts as a flaw: it is not a question, an operator's mistake or fixed.
 func (e *entry) Flaw() bool {
-	return slices.Contains([]string{"kafka", "design", "prototype"}, e.Finding.Class)
+	return !e.Fixed() && slices.Contains([]string{"kafka", "design", "prototype"}, e.Finding.Class)
+}
+
+// Fixed reports whether the December build has the fix.
+func (e *entry) Fixed() bool { return e.Finding.Upstream == "fixed" }
+
+// Prominent reports whether FINDINGS.md sums up a reproduced flaw of mirroring, and does not just list it.
+func (e *entry) Prominent() bool {
+	losesData := e.Finding.Harm == "loss"
+	return e.Finding.Likelihood == "common" || e.Finding.Likelihood == "occasional" && losesData
 }
 
 // likelihoods starts with the likeliest value. A finding that is not rated comes last.
@@ -58,33 +75,40 @@ func rootCauses() ([]*entry, error) {
 	for _, e := range causes {
 		e.Variants = byCause[e.Name]
 	}
+	others, err := unmodelled()
+	causes = append(causes, others...)
 	slices.SortStableFunc(causes, compareRank)
-	return causes, nil
+	return causes, err
 }
 
-// HasBrokerRuns reports whether a finding with steps also has runs in scenarios/findings/evidence. The command brokers cannot run a
-// scenario that needs a clock.
-func (e *entry) HasBrokerRuns() bool {
-	return e.Finding.Class != "kafka" && !slices.ContainsFunc(e.Settings, func(s format.Set) bool { return s.Key == "retention-check" })
-}
-
-// ObservedOnly reports whether the finding was seen on the July build in runs of which the project has no steps or recording.
-func (e *entry) ObservedOnly() bool { return e.Name == "copy-runs-its-own-retention" }
-
-// ShownByControl reports whether the finding was seen on the July build only in the control for the test of its workaround.
-func (e *entry) ShownByControl() bool {
-	return slices.Contains([]string{"acl-that-changes-sides", "epoch-reused-after-a-restart", "promoted-without-configs"}, e.Name)
-}
-
-// seedRuns names the recorded seed of each finding whose scenario has a race that mirrorsim brokers cannot set up.
-var seedRuns = map[string]string{"fetcher-of-a-deposed-leader": "seed-730133"}
-
-// BrokerRuns links to the recordings of mirrorsim brokers that show a finding, for a page in findingsDir.
-func (e *entry) BrokerRuns() string {
-	if seed, ok := seedRuns[e.Name]; ok {
-		return "[one recorded run](../../scenarios/brokers/testdata/seeds/" + seed + ".yaml)"
+// unmodelled returns the flaws that have no scenario.
+func unmodelled() ([]*entry, error) {
+	paths, err := filepath.Glob(root + "scenarios/findings/unmodelled/*.txt")
+	if err != nil {
+		return nil, err
 	}
-	return "[recorded runs](../../scenarios/findings/evidence/" + e.Name + ".yaml)"
+	entries := make([]*entry, len(paths))
+	for i, path := range paths {
+		text, err := os.ReadFile(path)
+		if err != nil {
+			return nil, err
+		}
+		s, err := format.Parse(path, text)
+		if err != nil {
+			return nil, err
+		}
+		entries[i] = &entry{Scenario: s}
+		if err := entries[i].loadSteps(); err != nil {
+			return nil, err
+		}
+	}
+	return entries, nil
+}
+
+// HasBrokerRuns reports whether scenarios/findings/evidence has runs of the scenario.
+func (e *entry) HasBrokerRuns() bool {
+	_, err := os.Stat(root + "scenarios/findings/evidence/" + e.Name + ".yaml")
+	return err == nil
 }
 
 func newEntry(s *format.Scenario) (e *entry, err error) {
@@ -95,14 +119,18 @@ func newEntry(s *format.Scenario) (e *entry, err error) {
 	if isRoot, hasOptions := s.Finding.Cause == "", len(e.fixOptions()) > 0; isRoot != hasOptions {
 		return nil, errors.New(`want an "Options:" paragraph in a root cause, and none in a variant`)
 	}
-	if !repro.Recorded(s.Name) {
-		return e, nil
+	return e, e.loadSteps()
+}
+
+func (e *entry) loadSteps() (err error) {
+	if !repro.Recorded(e.Name) {
+		return nil
 	}
-	if e.Steps, err = repro.Of(s); err != nil {
-		return nil, err
+	if e.Steps, err = repro.Of(e.Scenario); err != nil {
+		return err
 	}
-	e.Recording, err = e.Steps.Recording(s.Name)
-	return e, err
+	e.Recording, err = e.Steps.Recording(e.Name)
+	return err
 }
 
 // latestViolation returns the first wrong line of the latest published revision that has one, else of one of ours, or nil.
@@ -149,10 +177,19 @@ func (e *entry) Revisions() string {
 	return "the scenario violates a property under " + strings.Join(failing, " and ") + ", and none under " + strings.Join(others, " or ")
 }
 
+// Commit returns the commit or release in the finding's version, or "".
+func (e *entry) Commit() string {
+	_, commit, _ := strings.Cut(e.Finding.Version, "@")
+	return commit
+}
+
 // Status says how the finding is known.
 func (e *entry) Status() string {
-	if release, ok := strings.CutPrefix(e.Finding.Version, "apache/kafka@"); ok {
-		return "reproduced on Kafka " + release
+	if e.Finding.Class == "kafka" && e.Commit() != "" {
+		return "reproduced on Kafka " + e.Commit()
 	}
-	return labels[e.Finding.Upstream]
+	if e.Finding.Class == "kafka" {
+		return "simulation only"
+	}
+	return statuses[e.Finding.Upstream] + " " + cmp.Or(e.Commit(), december)
 }

@@ -39,7 +39,7 @@ func functionsIn(dir string) map[string]bool {
 // A reader checks a fix against the code, so each rule names a function, and a rename must not leave the page behind.
 func TestEveryRuleOfAFixNamesAFunctionOfTheModel(t *testing.T) {
 	functions, item := map[string]map[string]bool{}, regexp.MustCompile(`(?m)^\d+\. `)
-	for _, e := range must(rank()).All() {
+	for _, e := range must(rank()).Modelled() {
 		rules := item.Split(e.Rules(), -1)
 		if len(rules) > 1 {
 			rules = rules[1:] // the words before the list
@@ -62,7 +62,7 @@ func TestEveryRuleOfAFixNamesAFunctionOfTheModel(t *testing.T) {
 }
 
 func TestEveryKafkaBugSaysHowItsFixWasTested(t *testing.T) {
-	for _, e := range must(rank()).All() {
+	for _, e := range must(rank()).Modelled() {
 		if e.Finding.Class == "kafka" && e.Tested() == "" {
 			t.Errorf(`%s has no "Tested:" paragraph`, e.Name)
 		}

@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: control-discovery
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 1
     steps:
@@ -28,7 +28,7 @@ runs:
         B/t-0 state: MIRRORING
       - do: stop t in m
         B/t-0 lme: '@0'
-        B/t-0 log: 0-1:k7@0 2:reset@11
+        B/t-0 log: 0-1:k7@0 2:reset@10
         B/t-0 offsets: start=0 lso=3 hw=3
         B/t-0 state: STOPPED
       - do: wait 6s

@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: control-offset-sync
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 1
     steps:
@@ -21,7 +21,7 @@ runs:
         B/t-0 group g: "2"
       - do: stop t in m
         B/t-0 lme: '@0'
-        B/t-0 log: 0-2:k7@0 3:reset@11
+        B/t-0 log: 0-2:k7@0 3:reset@10
         B/t-0 offsets: start=0 lso=4 hw=4
         B/t-0 state: STOPPED
       - do: consume g B/t-0

@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: control-several-topics
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 1
     steps:
@@ -35,15 +35,15 @@ runs:
         C/t-0 state: MIRRORING
       - do: stop t in m
         B/t-0 lme: '@0'
-        B/t-0 log: 0-1:k10@0 2:reset@11
+        B/t-0 log: 0-1:k10@0 2:reset@10
         B/t-0 offsets: start=0 lso=3 hw=3
         B/t-0 state: STOPPED
-        C/t-0 log: 0-1:k10@0 2:reset@11
+        C/t-0 log: 0-1:k10@0 2:reset@10
         C/t-0 offsets: start=0 lso=3 hw=3
       - do: produce q B/t-0 1
-        B/t-0 log: 0-1:k10@0 2:reset@11 3:k11@11
+        B/t-0 log: 0-1:k10@0 2:reset@10 3:k11@10
         B/t-0 offsets: start=0 lso=4 hw=4
-        C/t-0 log: 0-1:k10@0 2:reset@11 3:k11@11
+        C/t-0 log: 0-1:k10@0 2:reset@10 3:k11@10
         C/t-0 offsets: start=0 lso=4 hw=4
       - do: produce p A/u-0 1
         A/u-0 log: 0:k10@0

@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: control-transactions
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 1
     steps:
@@ -44,11 +44,11 @@ runs:
         B/t-1 offsets: start=0 lso=3 hw=4
       - do: stop t in m
         B/t-0 lme: '@0'
-        B/t-0 log: 0:k7@0 1:commit@0 2:k7@0 3:abort@11 4:reset@11
+        B/t-0 log: 0:k7@0 1:commit@0 2:k7@0 3:abort@10 4:reset@10
         B/t-0 offsets: start=0 lso=5 hw=5
         B/t-0 state: STOPPED
         B/t-1 lme: '@0'
-        B/t-1 log: 0-1:k7@0 2:commit@0 3:k7@0 4:abort@11 5:reset@11
+        B/t-1 log: 0-1:k7@0 2:commit@0 3:k7@0 4:abort@10 5:reset@10
         B/t-1 offsets: start=0 lso=6 hw=6
         B/t-1 state: STOPPED
       - do: abort tx
@@ -57,18 +57,18 @@ runs:
         A/t-1 log: 0-1:k7@0 2:commit@0 3:k7@0 4:abort@0
         A/t-1 offsets: start=0 lso=5 hw=5
       - do: produce ty B/t-0 1
-        B/t-0 log: 0:k7@0 1:commit@0 2:k7@0 3:abort@11 4:reset@11 5:k8@11
+        B/t-0 log: 0:k7@0 1:commit@0 2:k7@0 3:abort@10 4:reset@10 5:k8@10
         B/t-0 offsets: start=0 lso=5 hw=6
       - do: commit ty
-        B/t-0 log: 0:k7@0 1:commit@0 2:k7@0 3:abort@11 4:reset@11 5:k8@11 6:commit@11
+        B/t-0 log: 0:k7@0 1:commit@0 2:k7@0 3:abort@10 4:reset@10 5:k8@10 6:commit@10
         B/t-0 offsets: start=0 lso=7 hw=7
       - do: consume r B/t-0 read-committed
         r reads: "2"
       - do: start t in back
-        A/t-0 log: 0:k7@0 1:commit@0 2:k7@0 3:abort@11 4:reset@11 5:k8@11 6:commit@11
+        A/t-0 log: 0:k7@0 1:commit@0 2:k7@0 3:abort@10 4:reset@10 5:k8@10 6:commit@10
         A/t-0 offsets: start=0 lso=7 hw=7
         A/t-0 state: MIRRORING
-        A/t-1 log: 0-1:k7@0 2:commit@0 3:k7@0 4:abort@11 5:reset@11
+        A/t-1 log: 0-1:k7@0 2:commit@0 3:k7@0 4:abort@10 5:reset@10
         A/t-1 offsets: start=0 lso=6 hw=6
         A/t-1 state: MIRRORING
       - do: wait 5s

@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: dr-drill
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 1
     steps:
@@ -20,11 +20,11 @@ runs:
         B/t-0 state: MIRRORING
       - do: stop t in m
         B/t-0 lme: '@0'
-        B/t-0 log: 0-2:k7@0 3:reset@11
+        B/t-0 log: 0-2:k7@0 3:reset@10
         B/t-0 offsets: start=0 lso=4 hw=4
         B/t-0 state: STOPPED
       - do: produce q B/t-0 4
-        B/t-0 log: 0-2:k7@0 3:reset@11 4-7:k8@11
+        B/t-0 log: 0-2:k7@0 3:reset@10 4-7:k8@10
         B/t-0 offsets: start=0 lso=8 hw=8
       - do: consume g B/t-0
         B/t-0 group g: "8"
@@ -44,11 +44,11 @@ runs:
         B/t-0 log: 0-5:k7@0
         B/t-0 offsets: start=0 lso=6 hw=6
       - do: stop t in m
-        B/t-0 log: 0-5:k7@0 6:reset@11
+        B/t-0 log: 0-5:k7@0 6:reset@10
         B/t-0 offsets: start=0 lso=7 hw=7
         B/t-0 state: STOPPED
       - do: produce q B/t-0 1
-        B/t-0 log: 0-5:k7@0 6:reset@11 7:k8@11
+        B/t-0 log: 0-5:k7@0 6:reset@10 7:k8@10
         B/t-0 offsets: start=0 lso=8 hw=8
       - do: consume g B/t-0
         B/t-0 group g: "8"

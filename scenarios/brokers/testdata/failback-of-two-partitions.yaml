@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: failback-of-two-partitions
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 1
     steps:
@@ -21,21 +21,21 @@ runs:
         B/t-1 offsets: start=0 lso=2 hw=2
         B/t-1 state: MIRRORING
       - do: stop t in B/m
-        B/t-0 log: 0:reset@11
+        B/t-0 log: 0:reset@10
         B/t-0 offsets: start=0 lso=1 hw=1
         B/t-0 state: STOPPED
         B/t-1 lme: '@0'
-        B/t-1 log: 0-1:k7@0 2:reset@11
+        B/t-1 log: 0-1:k7@0 2:reset@10
         B/t-1 offsets: start=0 lso=3 hw=3
         B/t-1 state: STOPPED
       - do: produce q B/t-1 1
-        B/t-1 log: 0-1:k7@0 2:reset@11 3:k8@11
+        B/t-1 log: 0-1:k7@0 2:reset@10 3:k8@10
         B/t-1 offsets: start=0 lso=4 hw=4
       - do: start t in A/m
-        A/t-0 log: 0:reset@11
+        A/t-0 log: 0:reset@10
         A/t-0 offsets: start=0 lso=1 hw=1
         A/t-0 state: MIRRORING
-        A/t-1 log: 0-1:k7@0 2:reset@11 3:k8@11
+        A/t-1 log: 0-1:k7@0 2:reset@10 3:k8@10
         A/t-1 offsets: start=0 lso=4 hw=4
         A/t-1 state: MIRRORING
       - do: wait 5s

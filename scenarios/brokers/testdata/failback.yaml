@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: failback
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 3
     steps:
@@ -23,7 +23,7 @@ runs:
         B/t-0 state: MIRRORING
       - do: stop t in m
         B/t-0 lme: '@0'
-        B/t-0 log: 0-2:k9@0 3:k11@0 4:abort@11 5:reset@11
+        B/t-0 log: 0-2:k9@0 3:k11@0 4:abort@10 5:reset@10
         B/t-0 offsets: start=0 lso=6 hw=6
         B/t-0 state: STOPPED
       - do: abort tx
@@ -33,20 +33,20 @@ runs:
         A/t-0 log: 0-2:k9@0 3:k11@0 4:abort@0 5:k9@0
         A/t-0 offsets: start=0 lso=6 hw=6
       - do: produce q B/t-0 2
-        B/t-0 log: 0-2:k9@0 3:k11@0 4:abort@11 5:reset@11 6-7:k10@11
+        B/t-0 log: 0-2:k9@0 3:k11@0 4:abort@10 5:reset@10 6-7:k10@10
         B/t-0 offsets: start=0 lso=8 hw=8
       - do: start t in back
-        A/t-0 log: 0-2:k9@0 3:k11@0 4:abort@11 5:reset@11 6-7:k10@11
+        A/t-0 log: 0-2:k9@0 3:k11@0 4:abort@10 5:reset@10 6-7:k10@10
         A/t-0 offsets: start=0 lso=8 hw=8
         A/t-0 state: MIRRORING
       - do: produce p A/t-0 1
         result: READ_ONLY_TOPIC
       - do: stop t in back
-        A/t-0 lme: '@11'
-        A/t-0 log: 0-2:k9@0 3:k11@0 4:abort@11 5:reset@11 6-7:k10@11 8:reset@22
+        A/t-0 lme: '@10'
+        A/t-0 log: 0-2:k9@0 3:k11@0 4:abort@10 5:reset@10 6-7:k10@10 8:reset@20
         A/t-0 offsets: start=0 lso=9 hw=9
         A/t-0 state: STOPPED
       - do: produce p A/t-0 1
-        A/t-0 log: 0-2:k9@0 3:k11@0 4:abort@11 5:reset@11 6-7:k10@11 8:reset@22 9:k9@22
+        A/t-0 log: 0-2:k9@0 3:k11@0 4:abort@10 5:reset@10 6-7:k10@10 8:reset@20 9:k9@20
         A/t-0 offsets: start=0 lso=10 hw=10
       - do: wait 5s

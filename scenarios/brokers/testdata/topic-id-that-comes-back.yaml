@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: topic-id-that-comes-back
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 1
     steps:
@@ -15,7 +15,7 @@ runs:
       - do: consume r B/t-0
       - do: wait 5s
       - do: stop t in m
-        B/t-0 log: 0:reset@11
+        B/t-0 log: 0:reset@10
         B/t-0 offsets: start=0 lso=1 hw=1
         B/t-0 state: STOPPED
       - do: wait 10s

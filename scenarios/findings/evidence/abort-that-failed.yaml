@@ -1,9 +1,9 @@
 schema: mirrorsim.evidence/1
 scenario: abort-that-failed
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 3
-    faults: [open-across-reset]
+    faults: [open-across-reset, stuck-last-stable-offset]
     steps:
       - do: produce tx A/t-0 1
         A/t-0 isr: "1"
@@ -25,7 +25,7 @@ runs:
       - do: wait 2s
       - do: fault heal b1
         B/t-0 isr: "2"
-        B/t-0 log: 0:k8@0 1:reset@12
+        B/t-0 log: 0:k8@0 1:reset@11
         B/t-0 offsets: start=0 lso=0 hw=2
         B/t-0 state: STOPPED
       - do: consume r B/t-0 read-committed

@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: chain-that-hears-nothing
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 3
     faults: [diverged, unsynced-range, unsynced-records]
@@ -20,10 +20,10 @@ runs:
         C/t-0 state: MIRRORING
       - do: wait 3s
       - do: stop t in m
-        B/t-0 log: 0:reset@11
+        B/t-0 log: 0:reset@10
         B/t-0 offsets: start=0 lso=1 hw=1
         B/t-0 state: STOPPED
-        C/t-0 log: 0:reset@11
+        C/t-0 log: 0:reset@10
         C/t-0 offsets: start=0 lso=1 hw=1
       - do: fault cut B>C
         C/t-0 state: FAILED

@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: cleaned-before-the-failback
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 3
     faults: [missing-key, unsynced-records]
@@ -25,7 +25,7 @@ runs:
         B/t-0 offsets: start=0 lso=2 hw=2
       - do: stop t in B/m
         B/t-0 lme: '@0'
-        B/t-0 log: 0:k7@0 1:k8@0 2:reset@11
+        B/t-0 log: 0:k7@0 1:k8@0 2:reset@10
         B/t-0 offsets: start=0 lso=3 hw=3
         B/t-0 state: STOPPED
       - do: produce p A/t-0 2
@@ -34,7 +34,7 @@ runs:
       - do: compact A/t-0
         A/t-0 log: 1:k8@0 2-3:k7@0
       - do: start t in A/m
-        A/t-0 log: 1:k8@0 2:reset@11
+        A/t-0 log: 1:k8@0 2:reset@10
         A/t-0 offsets: start=0 lso=3 hw=3
         A/t-0 state: MIRRORING
       - do: wait 5s

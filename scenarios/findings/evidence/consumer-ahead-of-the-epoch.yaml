@@ -1,8 +1,8 @@
 schema: mirrorsim.evidence/1
 scenario: consumer-ahead-of-the-epoch
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
-  - count: 1
+  - count: 3
     steps:
       - do: elect A/t-0
         A/t-0 isr: "2"

@@ -1,8 +1,8 @@
 schema: mirrorsim.evidence/1
 scenario: cut-to-the-last-stable-offset
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
-  - count: 2
+  - count: 3
     steps:
       - do: produce tx A/t-0 1
         A/t-0 isr: "1"
@@ -18,7 +18,7 @@ runs:
         B/t-0 state: MIRRORING
       - do: stop t in m
         B/t-0 lme: '@0'
-        B/t-0 log: 0:k8@0 1:k7@0 2:abort@11 3:reset@11
+        B/t-0 log: 0:k8@0 1:k7@0 2:abort@10 3:reset@10
         B/t-0 offsets: start=0 lso=4 hw=4
         B/t-0 state: STOPPED
       - do: abort tx on A

@@ -1,8 +1,8 @@
 schema: mirrorsim.evidence/1
 scenario: diverged-replica-is-elected
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
-  - count: 1
+  - count: 3
     steps:
       - do: start t in B/m
         A/t-0 isr: "2"
@@ -14,13 +14,13 @@ runs:
         B/t-0 state: MIRRORING
       - do: wait 1s
       - do: stop t in B/m
-        B/t-0 log: 0:reset@11
+        B/t-0 log: 0:reset@10
         B/t-0 offsets: start=0 lso=1 hw=1
         B/t-0 state: STOPPED
       - do: elect A/t-0
       - do: wait 1s
       - do: produce q B/t-0 1
-        B/t-0 log: 0:reset@11 1:k9@11
+        B/t-0 log: 0:reset@10 1:k9@10
         B/t-0 offsets: start=0 lso=2 hw=2
       - do: produce tx A/t-0 2
         A/t-0 log: 0-1:k8@1
@@ -28,18 +28,18 @@ runs:
       - do: fault crash a0
         A/t-0 isr: "1"
       - do: start t in A/m
-        A/t-0 log: 0:reset@11 1:k9@11
+        A/t-0 log: 0:reset@10 1:k9@10
         A/t-0 offsets: start=0 lso=2 hw=2
         A/t-0 state: MIRRORING
       - do: stop t in A/m
-        A/t-0 lme: '@11'
-        A/t-0 log: 0:reset@11 1:k9@11 2:reset@22
+        A/t-0 lme: '@10'
+        A/t-0 log: 0:reset@10 1:k9@10 2:reset@20
         A/t-0 offsets: start=0 lso=3 hw=3
         A/t-0 state: STOPPED
       - do: wait 1s
       - do: fault heal a0
         A/t-0 isr: "2"
       - do: abort tx on A
-        A/t-0 log: 0:reset@11 1:k9@11 2:reset@22 3:abort@22
+        A/t-0 log: 0:reset@10 1:k9@10 2:reset@20 3:abort@20
         A/t-0 offsets: start=0 lso=4 hw=4
       - do: wait 5s

@@ -1,8 +1,8 @@
 schema: mirrorsim.evidence/1
 scenario: epoch-of-the-leader
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
-  - count: 1
+  - count: 3
     steps:
       - do: elect A/t-0
         A/t-0 isr: "2"
@@ -18,11 +18,11 @@ runs:
         B/t-0 state: MIRRORING
       - do: stop t in B/m
         B/t-0 lme: '@1'
-        B/t-0 log: 0:k8@1 1:reset@12
+        B/t-0 log: 0:k8@1 1:reset@11
         B/t-0 offsets: start=0 lso=2 hw=2
         B/t-0 state: STOPPED
       - do: start t in A/m
-        A/t-0 log: 0:k8@1 1:reset@12
+        A/t-0 log: 0:k8@1 1:reset@11
         A/t-0 offsets: start=0 lso=2 hw=2
         A/t-0 state: MIRRORING
       - do: wait 5s

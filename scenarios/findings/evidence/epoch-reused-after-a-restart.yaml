@@ -1,8 +1,8 @@
 schema: mirrorsim.evidence/1
 scenario: epoch-reused-after-a-restart
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
-  - count: 1
+  - count: 3
     steps:
       - do: start t in B/m
         A/t-0 isr: "1"
@@ -14,7 +14,7 @@ runs:
         B/t-0 state: MIRRORING
       - do: wait 3s
       - do: stop t in B/m
-        B/t-0 log: 0:reset@11
+        B/t-0 log: 0:reset@10
         B/t-0 offsets: start=0 lso=1 hw=1
         B/t-0 state: STOPPED
       - do: start t in B/m
@@ -23,7 +23,7 @@ runs:
         B/t-0 state: MIRRORING
       - do: wait 1s
       - do: stop t in B/m
-        B/t-0 log: 0:reset@11
+        B/t-0 log: 0:reset@10
         B/t-0 offsets: start=0 lso=1 hw=1
         B/t-0 state: STOPPED
       - do: wait 5s

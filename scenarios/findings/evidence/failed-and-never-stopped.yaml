@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: failed-and-never-stopped
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 3
     steps:
@@ -19,5 +19,7 @@ runs:
         B/t-0 state: FAILED
       - do: wait 5s
       - do: stop t in m
-        result: INVALID_CLUSTER_MIRROR_STATE
+        B/t-0 log: 0:reset@10
+        B/t-0 offsets: start=0 lso=1 hw=1
+        B/t-0 state: STOPPED
       - do: wait 5s

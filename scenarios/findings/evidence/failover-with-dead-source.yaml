@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: failover-with-dead-source
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 3
     steps:
@@ -20,10 +20,12 @@ runs:
         A/t-0 offsets: ""
         B/t-0 state: FAILED
       - do: stop t in m
-        result: INVALID_CLUSTER_MIRROR_STATE
+        B/t-0 lme: '@0'
+        B/t-0 log: 0:k7@0 1:reset@10
+        B/t-0 offsets: start=0 lso=2 hw=2
+        B/t-0 state: STOPPED
       - do: fault heal a0
         A/t-0 isr: "1"
         A/t-0 log: 0:k7@0
         A/t-0 offsets: start=0 lso=1 hw=1
-        B/t-0 state: MIRRORING
       - do: wait 5s

@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: first-mirror-over-own-records
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 3
     steps:
@@ -14,7 +14,7 @@ runs:
         C/t-0 state: MIRRORING
       - do: wait 1s
       - do: stop t in C/m
-        C/t-0 log: 0:reset@11
+        C/t-0 log: 0:reset@10
         C/t-0 offsets: start=0 lso=1 hw=1
         C/t-0 state: STOPPED
       - do: produce p A/t-0 1
@@ -28,14 +28,14 @@ runs:
       - do: wait 1s
       - do: stop t in B/m
         B/t-0 lme: '@0'
-        B/t-0 log: 0:k10@0 1:reset@11
+        B/t-0 log: 0:k10@0 1:reset@10
         B/t-0 offsets: start=0 lso=2 hw=2
         B/t-0 state: STOPPED
       - do: delete B/m
         B/t-0 lme: ""
         B/t-0 state: ""
       - do: start t in n
-        B/t-0 log: 0:reset@11
+        B/t-0 log: 0:reset@10
         B/t-0 offsets: start=0 lso=1 hw=1
         B/t-0 state: MIRRORING
       - do: wait 2s

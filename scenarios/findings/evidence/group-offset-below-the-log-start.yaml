@@ -1,8 +1,8 @@
 schema: mirrorsim.evidence/1
 scenario: group-offset-below-the-log-start
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
-  - count: 2
+  - count: 3
     steps:
       - do: produce p A/t-0 5
         A/t-0 isr: "1"

@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: group-that-reads-on-at-the-source
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 3
     steps:
@@ -15,16 +15,16 @@ runs:
         B/t-0 state: MIRRORING
       - do: stop t in B/m
         B/t-0 lme: '@0'
-        B/t-0 log: 0-2:k9@0 3:reset@11
+        B/t-0 log: 0-2:k9@0 3:reset@10
         B/t-0 offsets: start=0 lso=4 hw=4
         B/t-0 state: STOPPED
       - do: produce q B/t-0 1
-        B/t-0 log: 0-2:k9@0 3:reset@11 4:k10@11
+        B/t-0 log: 0-2:k9@0 3:reset@10 4:k10@10
         B/t-0 offsets: start=0 lso=5 hw=5
       - do: elect B/t-0
       - do: wait 1s
       - do: produce q B/t-0 1
-        B/t-0 log: 0-2:k9@0 3:reset@11 4:k10@11 5:k10@12
+        B/t-0 log: 0-2:k9@0 3:reset@10 4:k10@10 5:k10@11
         B/t-0 offsets: start=0 lso=6 hw=6
       - do: elect A/t-0
       - do: elect A/t-0
@@ -45,7 +45,7 @@ runs:
         g reads: "5"
       - do: leave g
       - do: start t in A/m
-        A/t-0 log: 0-2:k9@0 3:reset@11 4:k10@11 5:k10@12
+        A/t-0 log: 0-2:k9@0 3:reset@10 4:k10@10 5:k10@11
         A/t-0 offsets: start=0 lso=6 hw=6
         A/t-0 state: MIRRORING
       - do: consume g A/t-0

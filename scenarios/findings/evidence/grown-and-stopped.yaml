@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: grown-and-stopped
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 3
     steps:
@@ -13,7 +13,7 @@ runs:
         B/t-0 offsets: start=0 lso=0 hw=0
         B/t-0 state: MIRRORING
       - do: stop t in m
-        B/t-0 log: 0:reset@11
+        B/t-0 log: 0:reset@10
         B/t-0 offsets: start=0 lso=1 hw=1
         B/t-0 state: STOPPED
       - do: create-partitions t on B partitions=3

@@ -1,8 +1,8 @@
 schema: mirrorsim.evidence/1
 scenario: mirroring-below-a-log-start
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
-  - count: 1
+  - count: 3
     steps:
       - do: produce p A/t-0 1
         A/t-0 isr: "1"
@@ -15,7 +15,7 @@ runs:
         B/t-0 state: MIRRORING
       - do: stop t in B/m
         B/t-0 lme: '@0'
-        B/t-0 log: 0:k7@0 1:reset@11
+        B/t-0 log: 0:k7@0 1:reset@10
         B/t-0 offsets: start=0 lso=2 hw=2
         B/t-0 state: STOPPED
       - do: produce p A/t-0 1
@@ -27,5 +27,5 @@ runs:
       - do: start t in A/m
         A/t-0 log: empty
         A/t-0 offsets: start=2 lso=2 hw=2
-        A/t-0 state: MIRRORING
+        A/t-0 state: FAILED
       - do: wait 5s

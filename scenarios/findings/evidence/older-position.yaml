@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: older-position
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 3
     steps:
@@ -15,27 +15,27 @@ runs:
         B/t-0 state: MIRRORING
       - do: stop t in B/m
         B/t-0 lme: '@0'
-        B/t-0 log: 0-9:k7@0 10:reset@11
+        B/t-0 log: 0-9:k7@0 10:reset@10
         B/t-0 offsets: start=0 lso=11 hw=11
         B/t-0 state: STOPPED
       - do: start t in A/m
-        A/t-0 log: 0-9:k7@0 10:reset@11
+        A/t-0 log: 0-9:k7@0 10:reset@10
         A/t-0 offsets: start=0 lso=11 hw=11
         A/t-0 state: MIRRORING
       - do: produce q B/t-0 3
-        A/t-0 log: 0-9:k7@0 10:reset@11 11-13:k8@11
+        A/t-0 log: 0-9:k7@0 10:reset@10 11-13:k8@10
         A/t-0 offsets: start=0 lso=14 hw=14
-        B/t-0 log: 0-9:k7@0 10:reset@11 11-13:k8@11
+        B/t-0 log: 0-9:k7@0 10:reset@10 11-13:k8@10
         B/t-0 offsets: start=0 lso=14 hw=14
       - do: stop t in A/m
-        A/t-0 lme: '@11'
-        A/t-0 log: 0-9:k7@0 10:reset@11 11-13:k8@11 14:reset@22
+        A/t-0 lme: '@10'
+        A/t-0 log: 0-9:k7@0 10:reset@10 11-13:k8@10 14:reset@20
         A/t-0 offsets: start=0 lso=15 hw=15
         A/t-0 state: STOPPED
       - do: compact B/t-0
-        B/t-0 log: 9:k7@0 10:reset@11 12-13:k8@11
+        B/t-0 log: 9:k7@0 10:reset@10 12-13:k8@10
       - do: start t in A/m
-        A/t-0 log: 0-9:k7@0 10:reset@11 12-13:k8@11
+        A/t-0 log: 0-9:k7@0 10:reset@10 12-13:k8@10
         A/t-0 offsets: start=0 lso=14 hw=14
         A/t-0 state: MIRRORING
       - do: wait 5s

@@ -1,8 +1,8 @@
 schema: mirrorsim.evidence/1
 scenario: position-under-another-name
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
-  - count: 1
+  - count: 3
     steps:
       - do: produce p A/t-0 1
         A/t-0 isr: "1"
@@ -15,11 +15,11 @@ runs:
         B/t-0 state: MIRRORING
       - do: stop t in m
         B/t-0 lme: '@0'
-        B/t-0 log: 0:k7@0 1:reset@11
+        B/t-0 log: 0:k7@0 1:reset@10
         B/t-0 offsets: start=0 lso=2 hw=2
         B/t-0 state: STOPPED
       - do: start t in back
-        A/t-0 log: 0:k7@0 1:reset@11
+        A/t-0 log: 0:k7@0 1:reset@10
         A/t-0 offsets: start=0 lso=2 hw=2
         A/t-0 state: MIRRORING
       - do: wait 5s

@@ -1,9 +1,8 @@
 schema: mirrorsim.evidence/1
 scenario: retention-after-failover
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 3
-    faults: [unexplained-config]
     steps:
       - do: start t in m
         A/t-0 isr: "1"
@@ -15,11 +14,10 @@ runs:
         B/t-0 state: MIRRORING
       - do: wait 1s
       - do: stop t in m
-        B/t-0 log: 0:reset@11
+        B/t-0 log: 0:reset@10
         B/t-0 offsets: start=0 lso=1 hw=1
         B/t-0 state: STOPPED
       - do: config t on A retention.ms=1000
         A/t retention.ms: "1000"
-        B/t retention.ms: "1000"
       - do: wait 6s
       - do: wait 5s

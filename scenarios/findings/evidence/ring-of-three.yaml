@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: ring-of-three
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 3
     steps:
@@ -25,7 +25,9 @@ runs:
         A/t-0 state: MIRRORING
         B/t-0 log: empty
         B/t-0 offsets: start=0 lso=0 hw=0
+        B/t-0 state: FAILED
         C/t-0 log: empty
         C/t-0 offsets: start=0 lso=0 hw=0
+        C/t-0 state: FAILED
       - do: wait 2s
       - do: wait 5s

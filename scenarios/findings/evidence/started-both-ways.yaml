@@ -1,8 +1,8 @@
 schema: mirrorsim.evidence/1
 scenario: started-both-ways
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
-  - count: 1
+  - count: 3
     steps:
       - do: start t in B/m
         A/t-0 isr: "1"
@@ -28,4 +28,3 @@ runs:
         A/t-0 state: FAILED
         A/t-1 state: FAILED
       - do: wait 5s
-        A/t-1 state: MIRRORING

@@ -1,6 +1,6 @@
 schema: mirrorsim.evidence/1
 scenario: two-way-patterns
-kafka: 4.2.0-SNAPSHOT c941059667
+kafka: 4.2.0-SNAPSHOT d9454425e8
 runs:
   - count: 3
     steps:

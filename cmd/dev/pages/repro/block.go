@@ -95,19 +95,13 @@ func (c *comparison) waits(n int) (lines []string) {
 }
 
 // placesAt reports whether tp gets the model's leader at snapshot n, in place of Kafka's random one. That can cost a leader epoch, so it
-// is put off until the first election, unless a broker of the cluster is to fail.
+// is done only if a broker of the cluster is to fail.
 func (p *prediction) placesAt(n int, tp format.TP) bool {
 	now := p.snapshots[n].partitions[tp]
 	if p.snapshots[0].partitions[tp].exists || now.isr < 2 || now.isr != p.cluster(tp.Cluster).Brokers {
 		return false
 	}
-	if p.failsBroker(tp.Cluster) {
-		return !p.snapshots[n-1].partitions[tp].exists
-	}
-	return n == slices.IndexFunc(p.steps, func(step format.Step) bool {
-		a, ok := step.Do.(*format.Elect)
-		return ok && a.Partition == tp
-	})
+	return p.failsBroker(tp.Cluster) && !p.snapshots[n-1].partitions[tp].exists
 }
 
 // endWasHigher reports whether tp has been truncated to below an earlier end. ListOffsets may then withhold the end (KIP-207).

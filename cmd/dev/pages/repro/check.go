@@ -22,7 +22,7 @@ type check struct {
 var (
 	valueLine   = regexp.MustCompile(`(?m)^r\d+$`)
 	leaderWords = regexp.MustCompile(`Leader: \w+`)
-	stopState   = regexp.MustCompile(`STOPP(ING|ED)\b`)
+	stopState   = regexp.MustCompile(`\b(FAILED|STOPPING|STOPPED)\b`)
 	replicaLine = regexp.MustCompile(`(?m)^broker \d:.*$`)
 	offsetLine  = regexp.MustCompile(`(?m)^committed offset .*$`)
 )
@@ -67,18 +67,23 @@ func describePartition(tp format.TP) string {
 	return tool("topics", tp.Cluster, `--describe --topic %s | grep -E 'Partition: %d\s'`, tp.Topic, tp.Partition)
 }
 
-// stopCheck applies if the flawed run leaves a partition with a leader in STOPPING. It adds the error that the brokers have logged.
+// stopCheck applies if the flawed run leaves a partition with a leader in STOPPING. The prototype waits in FAILED between the attempts
+// of such a stop, and shows its error.
 func (p *prediction) stopCheck(tp format.TP) check {
 	flawed := p.last().partitions[tp]
 	return check{
 		subject: "the state of " + place(tp) + " is",
 		commands: []string{
 			tool("cluster-mirrors", tp.Cluster, "--describe"),
-			fmt.Sprintf(`grep -h -A1 'STOPPING transition failed' "$dir"/%s[0-8].log | grep Exception`, tp.Cluster),
+			tool("cluster-mirrors", tp.Cluster, "--describe --failed"),
 		},
 		pattern: stopState,
 		predict: func(s snapshot) ([]string, bool) {
-			return []string{s.partitions[tp].state.String()}, flawed.state == record.Stopping && flawed.leader != ""
+			state := s.partitions[tp].state
+			if state == record.Stopping {
+				state = record.Failed
+			}
+			return []string{state.String()}, flawed.state == record.Stopping && flawed.leader != ""
 		},
 	}
 }

@@ -52,10 +52,8 @@ func (x *script) declarations() []string {
 		}
 	}
 	for _, m := range x.Mirrors {
-		config := "echo bootstrap.servers=$" + m.From
-		if len(m.Include) > 0 {
-			config += "; echo " + quote("mirror.topics.include="+strings.Join(m.Include, ","))
-		}
+		include := quote("topics.include=" + strings.Join(m.Include, ",")) // even if it is empty, because the default mirrors every topic
+		config := "echo bootstrap.servers=$" + m.From + "; echo " + include
 		lines = append(lines, tool("cluster-mirrors", m.To, "--create --mirror %s --mirror-config <(%s)", m.Name, config))
 	}
 	if x.usesProgram() {
@@ -164,6 +162,9 @@ func (x *script) commands(i int, after snapshot) (lines []string, err error) {
 		if a.Unclean || a.Coordinator.Name != "" || after.partitions[a.Partition].isr != x.cluster(a.Partition.Cluster).Brokers {
 			return nil, refuse(step, "only a clean election with every broker in the ISR is supported")
 		}
+		if tp := a.Partition; x.TopicOf(tp.Cluster, tp.Topic).On != tp.Cluster && !x.failsBroker(tp.Cluster) {
+			return x.electNext(tp), nil
+		}
 		return []string{x.elect(a.Partition, after)}, nil
 	case *format.Compact:
 		if a.Keep != nil || len(x.partitions) > len(x.Clusters) {
@@ -229,6 +230,19 @@ func (x *script) elect(tp format.TP, s snapshot) string {
 		nodes[i] = (leader + i) % len(nodes)
 	}
 	return helper("elect", tp, commaList(nodes))
+}
+
+// electNext moves the leadership of a copy, whose leader Kafka has chosen at random, to the next broker. That takes exactly one epoch.
+func (x *script) electNext(tp format.TP) []string {
+	brokers := x.cluster(tp.Cluster).Brokers
+	order := make([]string, brokers)
+	for i := range order {
+		order[i] = fmt.Sprintf("$(((leader+%d)%%%d))", i+1, brokers)
+	}
+	return []string{
+		fmt.Sprintf(`leader=$(%s | sed -E 's/.*Leader: ([0-9]).*/\1/')`, describePartition(tp)),
+		helper("elect", tp, strings.Join(order, ",")),
+	}
 }
 
 func partitionCount(s snapshot, tp format.TP) int {

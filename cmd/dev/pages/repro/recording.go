@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// A recording is a line with the digest of the commands that ran, followed by everything that they printed.
+// A recording has one or more runs. Each is a line with the digest of the commands, followed by everything that they printed.
 //
 //go:embed recorded
 var recordings embed.FS
@@ -23,13 +23,15 @@ func Recorded(finding string) bool {
 	return err == nil
 }
 
-// Recording is the run of a finding's steps on Kafka.
+// Recording is the runs of a finding's steps on Kafka.
 type Recording struct {
 	Version, Commit string // as the brokers logged them
-	Result          string // the output that shows the flaw, without stack frames
+	Result          string // the first run's output after the result marker, without stack frames
+	Runs            int
+	Flawed          int // the runs that show the flaw; the others show the result of the fix
 }
 
-// Recording returns the stored run of a finding's steps. It fails if other commands ran, or if the run does not show the flaw.
+// Recording returns the stored runs of a finding's steps. It fails if other commands ran, or if a run shows neither the flaw nor its fix.
 func (s *Steps) Recording(finding string) (*Recording, error) {
 	text, err := recordings.ReadFile(recordingPath(finding))
 	if err != nil {
@@ -53,18 +55,36 @@ var (
 )
 
 func (s *Steps) parseRecording(text string) (*Recording, error) {
-	output, current := strings.CutPrefix(text, s.header())
+	runs, current := strings.CutPrefix(text, s.header())
+	if !current {
+		return nil, errors.New("the commands have changed since they ran")
+	}
+	var r Recording
+	for output := range strings.SplitSeq(runs, s.header()) {
+		if err := s.addRun(&r, output); err != nil {
+			return nil, fmt.Errorf("run %d: %w", r.Runs+1, err)
+		}
+	}
+	return &r, nil
+}
+
+func (s *Steps) addRun(r *Recording, output string) error {
 	setup, result, finished := strings.Cut(output, "\n"+resultMarker+"\n")
 	version := versionLines.FindStringSubmatch(output)
 	switch got := s.pattern.FindAllString(result, -1); {
-	case !current:
-		return nil, errors.New("the commands have changed since they ran")
 	case !finished || version == nil || strings.Contains(output, "gave up waiting"):
-		return nil, errors.New("the run did not complete every step")
+		return errors.New("it did not complete every step")
 	case toolError.MatchString(setup):
-		return nil, fmt.Errorf("a step failed: %s", toolError.FindString(setup))
-	case !slices.Equal(got, s.flawed):
-		return nil, fmt.Errorf("the result is %q, but with the flaw it would be %q", got, s.flawed)
+		return fmt.Errorf("a step failed: %s", toolError.FindString(setup))
+	case r.Runs > 0 && version[2] != r.Commit:
+		return fmt.Errorf("it ran on %s, and the first on %s", version[2], r.Commit)
+	case slices.Equal(got, s.flawed):
+		r.Flawed++
+	case s.fixed == nil || !slices.Equal(got, s.fixed):
+		return fmt.Errorf("the result is %q, but with the flaw it would be %q", got, s.flawed)
 	}
-	return &Recording{version[1], version[2], stackFrame.ReplaceAllString(result, "")}, nil
+	if r.Runs++; r.Runs == 1 {
+		r.Version, r.Commit, r.Result = version[1], version[2], stackFrame.ReplaceAllString(result, "")
+	}
+	return nil
 }

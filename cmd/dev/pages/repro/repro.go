@@ -25,11 +25,11 @@ type Steps struct {
 	Block    string // bash commands, to follow Preamble
 	Expected string // in Markdown: the result without the flaw
 	Actual   string // likewise, with the flaw
-	// Controlled means that Expected is the result of a control in the same run. Otherwise the model predicts it.
-	Controlled bool
+	Basis    string // why Expected is expected, as in "as the control shows"; empty if that needs no reason
 
 	pattern *regexp.Regexp
 	flawed  []string // the matches of pattern in the result of a build that has the flaw
+	fixed   []string // likewise, of one that has the fix; nil if the model does not predict them
 }
 
 // comparison is a script's runs with the flaw and with the fix, and a check on which they differ.
@@ -42,7 +42,12 @@ type comparison struct {
 // command, or if no command would show the flaw.
 func Of(s *format.Scenario) (*Steps, error) {
 	if steps, ok := written[s.Name]; ok {
-		return writtenSteps(s.Name, steps)
+		steps.Basis, steps.pattern = byControl, writtenResult
+		return withScripts(steps, "common", s.Name)
+	}
+	if steps, ok := unmodelled[s.Name]; ok {
+		steps.pattern = anyLineOf(steps.flawed)
+		return withScripts(steps, "mirroring", s.Name)
 	}
 	steps, err := derive(s)
 	if err != nil {
@@ -64,7 +69,9 @@ func derive(s *format.Scenario) (*Steps, error) {
 	if err != nil {
 		return nil, err
 	}
-	steps := &Steps{Expected: c.describe(c.fixed), Actual: c.describe(c.flawed), pattern: c.check.pattern}
+	steps := &Steps{Expected: c.describe(c.fixed), Actual: c.describe(c.flawed), Basis: "according to the model with the fix"}
+	steps.pattern = c.check.pattern
+	steps.fixed, _ = c.check.predict(c.fixed.last())
 	steps.flawed, _ = c.check.predict(c.flawed.last())
 	steps.Block, err = c.block()
 	return steps, err

@@ -36,6 +36,19 @@ func stepsOf(t *testing.T, name string, oldNew ...string) *Steps {
 	return steps
 }
 
+// recordedSteps is stepsOf for any finding, even one without a scenario.
+func recordedSteps(t *testing.T, name string) *Steps {
+	t.Helper()
+	if _, ok := unmodelled[name]; !ok {
+		return stepsOf(t, name)
+	}
+	steps, err := Of(&format.Scenario{Name: name})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return steps
+}
+
 func TestRecordingsAreCurrent(t *testing.T) {
 	testenv.Long(t)
 	files, err := recordings.ReadDir("recorded")
@@ -44,7 +57,7 @@ func TestRecordingsAreCurrent(t *testing.T) {
 	}
 	for _, file := range files {
 		name := strings.TrimSuffix(file.Name(), ".txt")
-		if _, err := stepsOf(t, name).Recording(name); err != nil {
+		if _, err := recordedSteps(t, name).Recording(name); err != nil {
 			t.Error(err)
 		}
 	}
@@ -58,7 +71,7 @@ func TestRecordingMustShowTheFlaw(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range []struct{ old, changed, want string }{
-		{"\nr3\n", "\nr3\nr4\nr5\n", "with the flaw it would be"},
+		{"\nr3\n", "\nr3\nr4\n", "with the flaw it would be"},
 		{"\nResult:\n", "\ngave up waiting for STOPPED\nResult:\n", "did not complete"},
 		{"\nResult:\n", "\n", "did not complete"},
 		{"\nResult:\n", "\nError: Could not find or load main class kafka.admin.ConfigCommand\nResult:\n", "a step failed"},
@@ -70,6 +83,28 @@ func TestRecordingMustShowTheFlaw(t *testing.T) {
 	}
 	if _, err := stepsOf(t, name, "3 key=4", "4 key=4").Recording(name); err == nil || !strings.Contains(err.Error(), "have changed") {
 		t.Errorf("with another step: got %v", err)
+	}
+}
+
+func TestEveryRunOfARecordingCounts(t *testing.T) {
+	const name = "cut-into-a-gap"
+	steps := stepsOf(t, name)
+	text, err := recordings.ReadFile(recordingPath(name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	flawed := steps.header() + strings.Split(string(text), steps.header())[1]
+	fixed := strings.Replace(flawed, "\nr3\n", "\nr3\nr4\nr5\n", 1)
+	if r, err := steps.parseRecording(flawed + fixed + flawed); err != nil || r.Runs != 3 || r.Flawed != 2 {
+		t.Errorf("got %+v, %v; want two flawed runs of three", r, err)
+	}
+	for second, want := range map[string]string{
+		strings.Replace(flawed, "\nr3\n", "\n", 1):              "run 2: the result is",
+		strings.ReplaceAll(flawed, "commitId: ", "commitId: x"): "run 2: it ran on x",
+	} {
+		if _, err := steps.parseRecording(flawed + second); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %s", err, want)
+		}
 	}
 }
 

@@ -5,10 +5,12 @@ import (
 	"regexp"
 )
 
-// writtenFiles has a script for each key of written, and the functions that those scripts share.
+// writtenFiles has a script for each key of written and unmodelled, and the functions that those scripts share.
 //
 //go:embed written
 var writtenFiles embed.FS
+
+const byControl = "as the control shows"
 
 // writtenResult matches the lines of a written script's result that show what clients got.
 var writtenResult = regexp.MustCompile(`(?m)^[\w-]+: (leader|second) .*`)
@@ -51,15 +53,14 @@ var written = map[string]Steps{
 	},
 }
 
-// writtenSteps completes an entry of written with its script.
-func writtenSteps(finding string, steps Steps) (*Steps, error) {
-	for _, name := range []string{"common", finding} {
+// withScripts returns steps whose block is the named scripts.
+func withScripts(steps Steps, names ...string) (*Steps, error) {
+	for _, name := range names {
 		text, err := writtenFiles.ReadFile("written/" + name + ".sh")
 		if err != nil {
 			return nil, err
 		}
 		steps.Block += string(text)
 	}
-	steps.Controlled, steps.pattern = true, writtenResult
 	return &steps, nil
 }

@@ -29,7 +29,13 @@ func (r *Run) createTopic(ctx context.Context, s *site, tp format.TP) error {
 
 func (r *Run) deleteTopic(ctx context.Context, s *site, tp format.TP) error {
 	call := r.history.request(tp, typed.AdminCalled{Request: event.AdminRequest(wire.DeleteTopics)})
-	_, err := s.admin().DeleteTopic(ctx, r.name(tp.Topic))
+	req := kmsg.NewPtrDeleteTopicsRequest()
+	req.TopicNames = []string{r.name(tp.Topic)}
+	req.Topics = []kmsg.DeleteTopicsRequestTopic{{Topic: &req.TopicNames[0]}}
+	res, err := req.RequestWith(ctx, s.Client)
+	if err == nil {
+		err = errorOf(res.Topics[0].ErrorCode, nil)
+	}
 	if err == nil {
 		delete(r.desired, on{tp.Topic, tp.Cluster})
 	}
@@ -39,8 +45,13 @@ func (r *Run) deleteTopic(ctx context.Context, s *site, tp format.TP) error {
 func (r *Run) createPartitions(ctx context.Context, s *site, tp format.TP, count int) error {
 	call := r.history.request(tp, typed.AdminCalled{Request: event.AdminRequest(wire.CreatePartitions)})
 	call.carries(typed.TopicValue{Stage: event.Requested, Op: call.op, Topic: call.partition.Topic, Partitions: int32(count)})
-	res, err := s.admin().UpdatePartitions(ctx, count, r.name(tp.Topic))
-	return call.done(cmp.Or(err, res.Error()))
+	req := kmsg.NewPtrCreatePartitionsRequest()
+	req.Topics = []kmsg.CreatePartitionsRequestTopic{{Topic: r.name(tp.Topic), Count: int32(count)}}
+	res, err := req.RequestWith(ctx, s.Client)
+	if err == nil {
+		err = errorOf(res.Topics[0].ErrorCode, nil)
+	}
+	return call.done(err)
 }
 
 // configValue returns the event for a topic config, which is deleted if text is empty.
@@ -66,12 +77,14 @@ func alterError(responses kadm.AlterConfigsResponses, err error) error {
 
 func (r *Run) alterConfig(ctx context.Context, s *site, tp format.TP, a *format.Config) error {
 	call := r.history.request(tp, typed.AdminCalled{Request: event.AdminRequest(wire.IncrementalAlterConfigs)})
+	name := a.Key
 	if key, ok := record.ParseConfigKey(a.Key); ok && !format.Internal(tp.Topic) {
+		name = key.String() // the scenario may use an older name, which brokers refuse
 		config := configValue(event.Requested, call.partition.Topic, key, a.Value)
 		config.Op = call.op
 		call.carries(config)
 	}
-	return call.done(alterError(s.admin().AlterTopicConfigs(ctx, []kadm.AlterConfig{change(a.Key, a.Value)}, r.name(tp.Topic))))
+	return call.done(alterError(s.admin().AlterTopicConfigs(ctx, []kadm.AlterConfig{change(name, a.Value)}, r.name(tp.Topic))))
 }
 
 func (r *Run) deleteRecords(ctx context.Context, a *format.DeleteRecords) error {

@@ -27,13 +27,13 @@ func (r *Run) patterns(entries []string) string {
 
 func (r *Run) createMirror(ctx context.Context, m *format.Mirror, source string) error {
 	config := map[string]string{
-		"mirror.topics.include":           r.patterns(m.Include),
-		"mirror.topics.exclude":           r.patterns(m.Exclude),
-		"mirror.groups.include":           cmp.Or(r.patterns(m.Groups), r.Prefix+".*"),
-		"mirror.groups.exclude":           r.patterns(m.NoGroups),
-		"mirror.topic.properties.exclude": strings.Join(m.ExcludeConfigs, ","),
+		"topics.exclude":           r.patterns(m.Exclude),
+		"groups.include":           cmp.Or(r.patterns(m.Groups), r.Prefix+".*"),
+		"groups.exclude":           r.patterns(m.NoGroups),
+		"topic.properties.exclude": strings.Join(m.ExcludeConfigs, ","),
 	}
 	maps.DeleteFunc(config, func(_, value string) bool { return value == "" })
+	config["topics.include"] = r.patterns(m.Include) // even if it is empty, because the default mirrors every topic
 	err := r.sites[m.To].CreateMirror(ctx, r.name(m.Name), r.sites[source].Cluster, config)
 	if err == nil {
 		r.sources[on{m.Name, m.To}] = source
@@ -62,10 +62,11 @@ var mirrorRequests = map[format.Request]struct {
 	action wire.MirrorAction
 	wants  record.Desired
 }{
-	format.StartTopics:  {wire.StartMirrorTopics, record.WantMirroring},
-	format.StopTopics:   {wire.StopMirrorTopics, record.WantStopped},
-	format.PauseTopics:  {wire.PauseMirrorTopics, record.WantPaused},
-	format.ResumeTopics: {wire.ResumeMirrorTopics, record.WantMirroring},
+	format.StartTopics:   {wire.StartMirrorTopics, record.WantMirroring},
+	format.StopTopics:    {wire.StopMirrorTopics, record.WantStopped},
+	format.PauseTopics:   {wire.PauseMirrorTopics, record.WantPaused},
+	format.ResumeTopics:  {wire.ResumeMirrorTopics, record.WantMirroring},
+	format.RecoverTopics: {action: wire.RecoverMirrorTopics}, // leaves the desired state as it is
 }
 
 func (r *Run) operate(ctx context.Context, s *site, a *format.Operate) error {
@@ -77,7 +78,7 @@ func (r *Run) operate(ctx context.Context, s *site, a *format.Operate) error {
 	}
 	_, err := s.Mirrors(ctx, "--"+a.Keyword(), "--mirror", r.name(a.Mirror.Name), "--topics", r.patterns(a.Topics))
 	for i, call := range calls {
-		if call.done(err) == nil {
+		if call.done(err) == nil && a.Request != format.RecoverTopics {
 			r.desired[on{a.Topics[i], s.Name}] = desire{a.Mirror.Name, request.wants}
 		}
 	}

@@ -29,11 +29,17 @@ func codeOf(err error) wire.Code {
 	return wire.RequestTimedOut
 }
 
-// errReadOnly has the July prototype's number. Later builds are recognized by their message.
-var errReadOnly = &kerr.Error{Message: "READ_ONLY_TOPIC", Code: 134}
+// These errors have the prototype's numbers, which franz-go does not know.
+var (
+	errReadOnly    = &kerr.Error{Message: wire.ReadOnlyTopic.String(), Code: 134}
+	errMirrorState = &kerr.Error{Message: wire.InvalidClusterMirrorState.String(), Code: 145}
+)
 
 func errorOf(code int16, message *string) error {
-	if code == errReadOnly.Code || code != 0 && message != nil && strings.Contains(*message, "read-only") {
+	switch {
+	case code == errMirrorState.Code:
+		return errMirrorState
+	case code == errReadOnly.Code, code != 0 && message != nil && strings.Contains(*message, "read-only"): // trunk has another number
 		return errReadOnly
 	}
 	return kerr.ErrorForCode(code)

@@ -103,9 +103,9 @@ func (r *Run) runStep(ctx context.Context, a format.Act, o Observer) error {
 	o.Waiting(r, "the brokers to settle after "+step)
 	with := func(f outcome.Facts) outcome.Trace {
 		f = maps.Clone(f)
-		f.SetResult(result)
+		f.SetResult(a, result)
 		if consume, ok := a.(*format.Consume); ok && result == "" { // a consumer fails in its poll, after the step has returned
-			f.SetResult(r.consumeResult(consume))
+			f.SetResult(a, r.consumeResult(consume))
 		}
 		return append(r.Actual, f)
 	}

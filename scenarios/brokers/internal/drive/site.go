@@ -12,6 +12,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/kafka/cluster"
 )
@@ -55,11 +56,10 @@ func (s *site) declaredConfigs(t *format.Topic) map[string]string {
 		configs["unclean.leader.election.enable"] = "true"
 	}
 	if t.MirrorUnclean {
-		configs["mirror.support.unclean.leader.election"] = "true"
+		configs[record.MirrorUncleanElection.String()] = "true"
 	}
 	for _, config := range t.ConfigRecords() {
-		names := config.Key.Names()
-		configs[names[len(names)-1]] = config.Value // the prototype has the earlier name
+		configs[config.Key.String()] = config.Value
 	}
 	if format.Internal(t.Name) {
 		configs["cleanup.policy"], configs["segment.ms"] = "compact", "86400000"

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"strings"
 	"time"
 
 	"mirrorsim/model/record"
@@ -23,7 +22,7 @@ type description struct {
 }
 
 func (d description) state() record.State {
-	state, _ := record.ParseState(strings.Replace(d.State, "LOG_TRUNCATION", "LOG_ALIGNMENT", 1))
+	state, _ := record.ParseState(d.State)
 	return state
 }
 
@@ -71,7 +70,7 @@ func (s *site) readStored(ctx context.Context) (map[partitionID]stored, error) {
 	if err != nil {
 		return nil, err
 	}
-	states, newest, unknown := map[logdir.MirrorKey]logdir.StoredState{}, map[partitionID]stored{}, false
+	states, newest := map[logdir.MirrorKey]logdir.StoredState{}, map[partitionID]stored{}
 	for _, p := range partitions {
 		if p.Leader < 0 {
 			p.Leader = p.Replicas[0]
@@ -80,16 +79,15 @@ func (s *site) readStored(ctx context.Context) (map[partitionID]stored, error) {
 		if err != nil {
 			return nil, err
 		}
+		if held.UnknownLayout {
+			return nil, fmt.Errorf("the records of %s on %s have an unknown layout", format.StateTopic, s.Name)
+		}
 		maps.Copy(states, held.States)
-		unknown = unknown || held.UnknownLayout
 		for key, lme := range held.LMEs {
 			if id := (partitionID{key.TopicID, key.Partition}); newest[id].lme == nil || newest[id].lme.Timestamp < lme.Timestamp {
 				newest[id] = stored{lme: &lme}
 			}
 		}
-	}
-	if unknown {
-		return newest, s.addDescribed(ctx, newest)
 	}
 	for key, state := range states {
 		if id := (partitionID{key.TopicID, key.Partition}); newest[id].state.Timestamp < state.Timestamp {
@@ -97,20 +95,4 @@ func (s *site) readStored(ctx context.Context) (map[partitionID]stored, error) {
 		}
 	}
 	return newest, nil
-}
-
-// addDescribed takes the states from the tool, for a Kafka whose state records have an unknown layout.
-func (s *site) addDescribed(ctx context.Context, newest map[partitionID]stored) error {
-	list, err := s.describe(ctx)
-	for _, d := range list {
-		partitions, err := s.partitions(ctx, d.Topic)
-		if err != nil && !absent(err) {
-			return err
-		}
-		if int(d.Partition) < len(partitions) {
-			id := partitions[d.Partition].id()
-			newest[id] = stored{logdir.StoredState{State: d.state()}, newest[id].lme}
-		}
-	}
-	return err
 }

@@ -1,6 +1,7 @@
 package outcome
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -12,6 +13,9 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
+// Revision is the revision that models upstream's code.
+const Revision = "aligned"
+
 // Model is what a protocol predicts for a script. It is safe for concurrent use.
 type Model struct {
 	*Script
@@ -20,13 +24,14 @@ type Model struct {
 	Rivals    []runner.Set // options that the brokers may have instead of the design's: a fix, or its absence
 
 	design      *runner.Design
-	july        []runner.Set // those of julyOptions that apply
-	predictions sync.Map     // by options
-	upstream    *Model       // Revision without options, if design is something else
+	interrupted func() bool // ends every simulation
+	predictions sync.Map    // by options
+	upstream    *Model      // Revision without options, if design is something else
 }
 
-// NewModel simulates the script of s. It fails if brokers cannot run s.
-func NewModel(s *format.Scenario, design *runner.Design) (*Model, error) {
+// NewModel simulates the script of s. It fails if brokers cannot run s. Once ctx is done, the model's simulations end at once, and
+// its comparisons do not count.
+func NewModel(ctx context.Context, s *format.Scenario, design *runner.Design) (*Model, error) {
 	s, err := s.Under(design.Config)
 	if err != nil {
 		return nil, err
@@ -35,10 +40,7 @@ func NewModel(s *format.Scenario, design *runner.Design) (*Model, error) {
 	if err != nil {
 		return nil, err
 	}
-	m := &Model{Script: x, design: design}
-	m.july = slices.DeleteFunc(slices.Clone(julyOptions), func(o runner.Set) bool {
-		return design.Revision != Revision || slices.ContainsFunc(design.Sets, func(s runner.Set) bool { return s.Name == o.Name })
-	})
+	m := &Model{Script: x, design: design, interrupted: func() bool { return ctx.Err() != nil }}
 	if m.Prediction, err = m.predictWith(nil); err != nil {
 		return nil, err
 	}
@@ -47,11 +49,11 @@ func NewModel(s *format.Scenario, design *runner.Design) (*Model, error) {
 			return nil, &Refusal{s.Name, []Reason{{step.Line, "an unclean election needs a partition without a leader"}}}
 		}
 	}
-	if _, err = m.predictWith(m.july); err != nil || design.Revision == Revision && len(design.Sets) == 0 {
-		return m, err
+	if design.Revision == Revision && len(design.Sets) == 0 {
+		return m, nil
 	}
 	if design, err = runner.Choose(&format.Scenario{}, Revision, nil); err == nil {
-		m.upstream, err = NewModel(s, design)
+		m.upstream, err = NewModel(ctx, s, design)
 	}
 	return m, err
 }
@@ -70,7 +72,7 @@ func (m *Model) predictWith(options []runner.Set) (*Prediction, error) {
 		if err != nil {
 			return nil, err
 		}
-		return m.Predict(config)
+		return m.Predict(runner.Options{Protocol: config, Stop: m.interrupted})
 	}))
 	return predict.(func() (*Prediction, error))()
 }
@@ -83,9 +85,9 @@ func (p *Prediction) agreed(actual Trace) (n int) {
 	return n
 }
 
-// Matching returns the prediction for a build with the options and any of July's, or nil if none agrees with the run so far.
+// Matching returns the prediction for a build with the options, or nil if it differs from the run so far.
 func (m *Model) Matching(options []runner.Set, actual Trace) *Prediction {
-	if p, _ := m.closest(options, actual); p.agreed(actual) == len(actual) {
+	if p, _ := m.predictWith(options); p.agreed(actual) == len(actual) {
 		return p
 	}
 	return nil
@@ -117,19 +119,17 @@ func (m *Model) otherBuilds() [][]runner.Set {
 	return builds
 }
 
-// Expects reports whether a run so far is as predicted, with or without July options and rivals.
+// Expects reports whether a run so far is as predicted, with or without rivals.
 func (m *Model) Expects(actual Trace) bool {
 	return m.Matching(nil, actual) != nil || m.Rival(actual) != nil
 }
 
-// Decisive reports whether builds that have acted alike so far, with or without July options and rivals, part at the next step.
+// Decisive reports whether builds that have acted alike so far, with or without rivals, part at the next step.
 func (m *Model) Decisive(actual Trace) bool {
 	var next []Facts
 	for _, build := range append(m.otherBuilds(), nil) {
-		for _, options := range [][]runner.Set{build, slices.Concat(m.july, build)} {
-			if p, err := m.predictWith(options); err == nil && p.agreed(actual) == len(actual) {
-				next = append(next, p.Trace[len(actual)])
-			}
+		if p := m.Matching(build, actual); p != nil {
+			next = append(next, p.Trace[len(actual)])
 		}
 	}
 	return slices.ContainsFunc(next, func(f Facts) bool { return len(f.Differing(next[0])) > 0 })
@@ -137,21 +137,18 @@ func (m *Model) Decisive(actual Trace) bool {
 
 // Comparison is a real run held against the model. It ends at the first step that differs, since later steps depend on that one.
 type Comparison struct {
-	*Prediction          // with the July options that the run needs
-	Agreed      int      // steps
-	Differs     bool     // the next step differs, and no listed difference explains it
-	Listed      []string // the known differences that the run hit
-	Reproduced  []string // the properties that the model violates in a run that looks the same
-	Doubts      []string // why an agreement is not a pass
+	*Prediction
+	Agreed     int      // steps
+	Differs    bool     // the next step differs, and no listed difference explains it
+	Listed     []string // the known differences that the run hit
+	Reproduced []string // the properties that the model violates in a run that looks the same
+	Doubts     []string // why an agreement is not a pass
 }
 
 // Compare holds a run, which may be incomplete, against the model.
 func (m *Model) Compare(actual Trace) (c Comparison) {
-	p, options := m.closest(nil, actual)
+	p := m.Prediction
 	c.Prediction, c.Agreed = p, p.agreed(actual)
-	for _, o := range options {
-		c.Listed = append(c.Listed, "July prototype: "+o.Name+"="+o.Token)
-	}
 	if c.Agreed < len(actual) {
 		name := m.explain(actual[:c.Agreed+1], p.Trace[c.Agreed])
 		if c.Differs = name == ""; !c.Differs {
@@ -173,8 +170,7 @@ func (m *Model) Compare(actual Trace) (c Comparison) {
 	}
 	c.Doubts = append(c.Doubts, m.unprovenFixes(actual, p.Violated)...)
 	if !m.Generated {
-		m.checkAsWritten(&c, nil, p.Violated)
-		m.checkAsWritten(&c, options, p.Violated)
+		m.checkAsWritten(&c, p.Violated)
 	}
 	c.Doubts = slices.Compact(slices.Sorted(slices.Values(c.Doubts)))
 	return c
@@ -194,10 +190,9 @@ func (m *Model) unprovenFixes(actual Trace, violated []string) (doubts []string)
 }
 
 // checkAsWritten simulates the scenario with its own timing, waits and expectations, and reports what the script does not show.
-func (m *Model) checkAsWritten(c *Comparison, options []runner.Set, shown []string) {
-	config, configErr := m.configWith(options)
-	written, err := diagnose.Run(m.Scenario, runner.Options{Protocol: config, CrossCheck: true})
-	if err = errors.Join(configErr, err); err != nil {
+func (m *Model) checkAsWritten(c *Comparison, shown []string) {
+	written, err := diagnose.Run(m.Scenario, runner.Options{Protocol: m.design.Config, CrossCheck: true, Stop: m.interrupted})
+	if err != nil {
 		c.Doubts = append(c.Doubts, err.Error())
 		return
 	}
@@ -209,25 +204,4 @@ func (m *Model) checkAsWritten(c *Comparison, options []runner.Set, shown []stri
 	for _, f := range written.Failures {
 		c.Doubts = append(c.Doubts, "the model does not meet `"+f.Text+"`")
 	}
-}
-
-// closest returns the prediction with the given options that agrees longest, and the July options that it needs.
-// It returns nil if the model does not complete the script with those options.
-func (m *Model) closest(given []runner.Set, actual Trace) (*Prediction, []runner.Set) {
-	plain, _ := m.predictWith(given)
-	if plain.agreed(actual) == len(actual) {
-		return plain, nil
-	}
-	best, _ := m.predictWith(slices.Concat(m.july, given))
-	options := m.july
-	for i := range slices.Backward(m.july) {
-		fewer := slices.Delete(slices.Clone(options), i, i+1)
-		if p, err := m.predictWith(slices.Concat(fewer, given)); err == nil && p.agreed(actual) >= best.agreed(actual) {
-			best, options = p, fewer
-		}
-	}
-	if plain.agreed(actual) >= best.agreed(actual) {
-		return plain, nil
-	}
-	return best, options
 }

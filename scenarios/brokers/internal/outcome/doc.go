@@ -3,7 +3,7 @@
 // Both run a [Script]: the scenario's actions, each followed by a quiet point at which [Facts] are taken. [Evidence] stores the
 // facts of real runs, so that a test can compare them with any later model:
 //
-//	model, err := outcome.NewModel(scenario, design)
+//	model, err := outcome.NewModel(ctx, scenario, design)
 //	trace, err := evidence.Runs[0].Trace(model.Script)
 //	comparison := model.Compare(trace)
 package outcome

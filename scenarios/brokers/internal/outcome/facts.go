@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 )
 
@@ -103,8 +104,20 @@ func (f Facts) set(name Name, value Value, present bool) {
 	}
 }
 
-// SetResult stores the name of the step's error, or "" for a success.
-func (f Facts) SetResult(code string) { f.set(Name{kind: resultKind}, word(code), code != "") }
+// refused is the result of any request that the mirror tool reports as refused. The tool does not show the error code: its admin client
+// turns every error that has a message into INVALID_REQUEST.
+const refused = "refused"
+
+// SetResult stores the name of the error code with which an action ended. It is empty for a success.
+func (f Facts) SetResult(a format.Act, code string) {
+	switch a.(type) {
+	case *format.Operate, *format.CreateMirror, *format.DeleteMirror:
+		if code != "" && code != wire.RequestTimedOut.String() {
+			code = refused
+		}
+	}
+	f.set(Name{kind: resultKind}, word(code), code != "")
+}
 
 // AddReads stores how many records a consumer has read.
 func (f Facts) AddReads(client string, n int64) {
@@ -200,6 +213,6 @@ func (f Facts) Led() (partitions []string) {
 // Lasting returns a copy of f without the step's result.
 func (f Facts) Lasting() Facts {
 	f = maps.Clone(f)
-	f.SetResult("")
+	delete(f, Name{kind: resultKind})
 	return f
 }

@@ -11,7 +11,7 @@ import (
 
 var namedOption = regexp.MustCompile("`([a-z-]+)=([a-z,-]+)`")
 
-// FixOf returns the options that fix a finding's root cause, and their values where the flaw occurs, or else in July. They are the
+// FixOf returns the options that fix a finding's root cause, and their values where the flaw occurs. They are the
 // mended options under the latest revision that has the flaw, and those that the fix statement names.
 func FixOf(s *format.Scenario) (fix, flawed []runner.Set) {
 	if s.Finding != nil && s.Finding.Cause != "" {
@@ -30,11 +30,8 @@ func FixOf(s *format.Scenario) (fix, flawed []runner.Set) {
 			_ = fixed.Set(match[1], match[2]) // the text may also quote a Kafka config
 		}
 		for _, o := range fixed.Sets {
-			for _, other := range append([]runner.Set{{Name: o.Name, Token: wrong.Config.Get(o.Name)}}, julyOptions...) {
-				if other.Name == o.Name && other != o {
-					flawed = append(flawed, other)
-					break
-				}
+			if other := (runner.Set{Name: o.Name, Token: wrong.Config.Get(o.Name)}); other != o {
+				flawed = append(flawed, other)
 			}
 		}
 		return fixed.Sets, flawed
@@ -51,9 +48,9 @@ func sets(written []format.Set) (options []runner.Set) {
 
 // DiffersWhereTheFixActs reports whether the run leaves the design at some step, and there only in facts that the rivals change too.
 func (m *Model) DiffersWhereTheFixActs(actual Trace) bool {
-	fixed, july := m.closest(nil, actual)
+	fixed := m.Prediction
 	step := fixed.agreed(actual)
-	unfixed, err := m.predictWith(slices.Concat(july, m.Rivals))
+	unfixed, err := m.predictWith(m.Rivals)
 	if err != nil || step == len(actual) {
 		return false
 	}
@@ -61,10 +58,8 @@ func (m *Model) DiffersWhereTheFixActs(actual Trace) bool {
 	return !slices.ContainsFunc(actual[step].Differing(fixed.Trace[step]), func(fact Name) bool { return !slices.Contains(changed, fact) })
 }
 
-// ShowsFlaw reports whether, with the rivals and with or without July options, the script violates a property and looks different.
+// ShowsFlaw reports whether, with the rivals, the script violates a property and looks different.
 func (m *Model) ShowsFlaw() bool {
-	return slices.ContainsFunc([][]runner.Set{m.Rivals, slices.Concat(m.july, m.Rivals)}, func(options []runner.Set) bool {
-		p, err := m.predictWith(options)
-		return err == nil && len(p.Violated) > 0 && m.Matching(nil, p.Trace) == nil
-	})
+	p, err := m.predictWith(m.Rivals)
+	return err == nil && len(p.Violated) > 0 && m.Matching(nil, p.Trace) == nil
 }

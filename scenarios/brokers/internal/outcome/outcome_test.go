@@ -1,6 +1,7 @@
 package outcome
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"reflect"
@@ -24,7 +25,7 @@ func must[T any](value T, err error) T {
 
 func modelOf(lines string, sets ...string) (*Model, error) {
 	s := must(format.Parse("x.scn", []byte(strings.Replace(generatedTopology, "%d", "x", 1)+strings.ReplaceAll(lines, "; ", "\n"))))
-	return NewModel(s, must(runner.Choose(s, "", sets)))
+	return NewModel(context.Background(), s, must(runner.Choose(s, "", sets)))
 }
 
 // stored is facts as an evidence file has them.
@@ -80,6 +81,14 @@ func TestEpochsAreComparedByOrder(t *testing.T) {
 	}
 }
 
+func TestTheMirrorToolShowsOnlyThatARequestWasRefused(t *testing.T) {
+	m := must(modelOf("start t in toB; start t in toB; produce pB B/t-0 1"))
+	got := []string{m.Trace[0].result(), m.Trace[1].result(), m.Trace[2].result()}
+	if !slices.Equal(got, []string{"", refused, "READ_ONLY_TOPIC"}) {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestScriptEndsItsFaultsAndTransactions(t *testing.T) {
 	m := must(modelOf("produce txA A/t-0 1; fault cut A>B; after 1s fault crash a1; until isr A/t-0=1; fault heal A>B; live"))
 	var got []string
@@ -94,7 +103,7 @@ func TestScriptEndsItsFaultsAndTransactions(t *testing.T) {
 
 func TestUnsupportedLinesAreNamed(t *testing.T) {
 	for _, line := range []string{"topic t on B partitions=1 replicas=1 id-of=A", "setting replica-lag=5s", "at 1s start t in toB",
-		"recover t in toB", "fault crash a0 for 1s", "fault crash a0 at-point state.stored", "fault cut a0>a1", "fault crash a-c0",
+		"config t on A remote.storage.enable=true", "fault crash a0 for 1s", "fault crash a0 at-point state.stored", "fault cut a0>a1", "fault crash a-c0",
 		"compact A/t-0 keep=0", "retention A/t-0 before=1", "elect A/t-0 unclean", "create-topics t on A", "acl add topic:t alice read on A"} {
 		if _, err := modelOf(line + "; wait 1s"); err == nil || !strings.Contains(err.Error(), "line 13: ") {
 			t.Errorf("%s: got %v", line, err)
@@ -177,6 +186,7 @@ func TestEqualFactsAreNotMarked(t *testing.T) {
 
 func TestOnlyTheStepAtWhichBuildsPartIsDecisive(t *testing.T) {
 	m := must(modelOf("start t in toB; stop t in toB; config t on A retention.ms=1000"))
+	m.Rivals = []runner.Set{{Name: "stopped-sync", Token: "continue"}}
 	for i := range m.Trace {
 		if got := m.Decisive(m.Trace[:i]); got != (i == 2) {
 			t.Errorf("%s: got %v", text(m.Steps[i].Do), got)
@@ -199,7 +209,7 @@ func TestLostStops(t *testing.T) {
 	}
 	for seed := range uint64(25) {
 		x := must(NewScript(must(Generate(seed))))
-		if lost := x.LostStops(must(x.Predict(m.design.Config)).Trace); lost != nil {
+		if lost := x.LostStops(must(x.Predict(runner.Options{Protocol: m.design.Config})).Trace); lost != nil {
 			t.Errorf("seed %d: %q", seed, lost)
 		}
 	}

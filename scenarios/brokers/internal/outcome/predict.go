@@ -2,6 +2,7 @@ package outcome
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 
@@ -10,7 +11,6 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
-	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/diagnose"
@@ -59,8 +59,8 @@ func quietAfter(a format.Act) id.Duration {
 // declarations are the events that tell the outside view what a run starts with.
 var declarations = []event.Kind{event.RecordingStarted, event.TopicValue, event.ConfigValue, event.MirrorValue, event.MirrorIncludes}
 
-// Predict runs the script on the model.
-func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
+// Predict runs the script on the model. It returns context.Canceled if options.Stop ends the run.
+func (x *Script) Predict(options runner.Options) (*Prediction, error) {
 	p, paced := &Prediction{Trace: make(Trace, len(x.Steps)), Assigned: map[*format.Consume][]format.TP{}}, *x.Scenario
 	paced.Steps, paced.Expect, paced.Settings = nil, nil, x.settings
 	paced.Clusters = slices.Clone(paced.Clusters)
@@ -70,7 +70,7 @@ func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
 	add := func(a format.Act) { paced.Steps = append(paced.Steps, format.Step{Do: a}) }
 	var ledger *checkers.Ledger
 	add(&format.Wait{For: 10300 * id.Millisecond}) // between two syncs
-	add(&format.Until{Cond: probe(func(v format.View) { p.Initial = x.observe(v, ledger, 1) })})
+	add(&format.Until{Cond: probe(func(v format.View) { p.Initial = x.observe(v, ledger) })})
 	for i, step := range x.Steps {
 		if a, ok := step.Do.(*format.Consume); ok {
 			add(&format.Until{Cond: probe(func(v format.View) { p.Assigned[a] = a.Partitions(v) })})
@@ -82,7 +82,12 @@ func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
 		for _, tp := range x.Partitions {
 			add(&format.Until{Cond: notRetrying{tp}, Within: quietAfter(step.Do), OrGoOn: true})
 		}
-		add(&format.Until{Cond: probe(func(v format.View) { p.Trace[i] = x.observe(v, ledger, number) })})
+		add(&format.Until{Cond: probe(func(v format.View) {
+			p.Trace[i] = x.observe(v, ledger)
+			if code, ok := v.Code(number); ok && code != wire.OK {
+				p.Trace[i].SetResult(step.Do, code.String())
+			}
+		})})
 	}
 	if last := x.Scenario.Steps[len(x.Scenario.Steps)-1].Do; last.Keyword() == "live" {
 		add(last)
@@ -97,10 +102,13 @@ func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
 			p.Declared = append(p.Declared, *e)
 		}
 	}
-	options := runner.Options{Protocol: config, CrossCheck: true}
+	options.CrossCheck = true
 	result, err := diagnose.Run(&paced, options.With(runner.Hooks{OnEvent: onEvent, OnStep: onStep}))
 	if err != nil {
 		return nil, err
+	}
+	if result.Stopped {
+		return nil, context.Canceled
 	}
 	if len(result.Failures) > 0 {
 		return nil, fmt.Errorf("scenario %s: the model does not complete %q: %s", paced.Name, result.Failures[0].Text, result.Failures[0].Got)
@@ -146,11 +154,8 @@ func (c notRetrying) Met(v format.View) (string, bool) {
 	return "", attempts <= 0 || v.State(c.TP) == record.Failed
 }
 
-func (x *Script) observe(v format.View, l *checkers.Ledger, step int) Facts {
+func (x *Script) observe(v format.View, l *checkers.Ledger) Facts {
 	f := Facts{}
-	if code, ok := v.Code(step); ok && code != wire.OK {
-		f.SetResult(code.String())
-	}
 	for _, c := range x.Scenario.Clients {
 		f.AddReads(c.Name, v.Read(c.Name))
 	}

@@ -12,6 +12,7 @@ import (
 
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 )
 
 func TestARunbookWithWholeTopicsAndNoLossHasAScript(t *testing.T) {
@@ -45,7 +46,7 @@ func TestARunbookWithWholeTopicsAndNoLossHasAScript(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if p, err := script.Predict(aligned); err != nil || len(p.Violated)+len(p.Warnings) > 0 {
+	if p, err := script.Predict(runner.Options{Protocol: aligned}); err != nil || len(p.Violated)+len(p.Warnings) > 0 {
 		t.Errorf("prediction %+v, error %v", p, err)
 	}
 }
@@ -54,12 +55,12 @@ func TestARunbookWithWholeTopicsAndNoLossHasAScript(t *testing.T) {
 func TestLinesAboutHarmLeaveThePredictionUnchanged(t *testing.T) {
 	const steps = "start t in toB; until lag B/t-0=0; produce pB B/t-0 1"
 	aligned := must(protocol.Revision("aligned"))
-	want := must(must(modelOf(steps)).Predict(aligned))
+	want := must(must(modelOf(steps)).Predict(runner.Options{Protocol: aligned}))
 	if len(want.Warnings) != 1 {
 		t.Fatalf("want a warning about the refused write, got %q", want.Warnings)
 	}
 	for _, line := range []string{"expect no-harm ends-unwritable", "expect excused request-failed,ends-unwritable,mirror-deleted"} {
-		got := must(must(modelOf(steps + "; " + line)).Predict(aligned))
+		got := must(must(modelOf(steps + "; " + line)).Predict(runner.Options{Protocol: aligned}))
 		if !reflect.DeepEqual(got.Trace, want.Trace) || !slices.Equal(got.Warnings, want.Warnings) {
 			t.Errorf("%s: got %+v, want %+v", line, got, want)
 		}

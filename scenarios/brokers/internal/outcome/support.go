@@ -81,8 +81,10 @@ func (x *Script) unsupported(step *format.Step) string {
 		*format.Commit, *format.Abort,
 		*format.CreateMirror, *format.DeleteMirror,
 		*format.DeleteTopics, *format.CreatePartitions, *format.DeleteRecords,
-		*format.ResetOffset, *format.ResetOffsetWithEpoch, *format.Config:
+		*format.ResetOffset, *format.ResetOffsetWithEpoch:
 		return ""
+	case *format.Config:
+		return when(a.Changes(record.RemoteStorageEnable) && a.Value == "true", "remote-storage is not supported")
 	case *format.Leave:
 		return when(!x.Scenario.IsGroup(a.Client), "leave is not supported for a producer")
 	case *format.Produce:
@@ -104,7 +106,7 @@ func (x *Script) unsupported(step *format.Step) string {
 			return a.Client == b.Client && a.From.Cluster == b.From.Cluster && (a.ReadCommitted != b.ReadCommitted || a.Reset != b.Reset)
 		}), "a consumer cannot change its isolation level or reset policy")
 	case *format.Operate:
-		return when(a.Request == format.RecoverTopics || a.Patterns != nil, "recover and pattern= are not supported")
+		return when(a.Patterns != nil, "pattern= is not supported")
 	case *format.CreateTopics:
 		return when(slices.ContainsFunc(a.Topics, func(name string) bool {
 			t := x.Scenario.TopicOf(a.On, name)

@@ -1,8 +1,10 @@
 package cluster
 
 import (
+	"archive/zip"
 	"context"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -49,6 +51,36 @@ func Find(home string) (*Kafka, error) {
 
 // Mirrors reports whether this Kafka has cluster mirroring.
 func (k *Kafka) Mirrors() bool { return k.has("bin/" + MirrorTool) }
+
+// stateMachine is a class that the prototype has had since December 2026. Earlier builds ignore the mirror configs that it takes.
+const stateMachine = "org/apache/kafka/server/mirror/MirrorPartitionFSM.class"
+
+// CheckMirroring returns an error unless this Kafka is the December 2026 prototype or derives from it. The commit cannot decide that,
+// because a build with a fix has another.
+func (k *Kafka) CheckMirroring() error {
+	if !k.Mirrors() {
+		return fmt.Errorf("%s has no bin/%s", k.Home, MirrorTool)
+	}
+	for _, pattern := range []string{"libs/kafka*.jar", "server-common/build/libs/*.jar"} {
+		jars, _ := fs.Glob(os.DirFS(k.Home), pattern) // the patterns are valid
+		for _, jar := range jars {
+			if found, err := jarHas(filepath.Join(k.Home, jar), stateMachine); found || err != nil {
+				return err
+			}
+		}
+	}
+	return fmt.Errorf("%s is not the December 2026 prototype (showuon/kafka d9454425e8), which is the only build that is supported: "+
+		"its jars have no MirrorPartitionFSM", k.Home)
+}
+
+func jarHas(jar, name string) (bool, error) {
+	archive, err := zip.OpenReader(jar)
+	if err != nil {
+		return false, fmt.Errorf("%s cannot be read: %w", jar, err)
+	}
+	found := slices.ContainsFunc(archive.File, func(f *zip.File) bool { return f.Name == name })
+	return found, archive.Close()
+}
 
 func (k *Kafka) has(path string) bool {
 	_, err := os.Stat(filepath.Join(k.Home, path))

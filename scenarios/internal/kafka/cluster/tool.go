@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -12,16 +11,11 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 )
 
-var (
-	apiException = regexp.MustCompile(`org\.apache\.kafka\.common\.errors\.(\w+)Exception`)
-	innerCapital = regexp.MustCompile(`\B[A-Z]`)
-)
+// apiException matches an error from Kafka in the tool's output.
+var apiException = regexp.MustCompile(`org\.apache\.kafka\.common\.errors\.(\w+)Exception`)
 
-// exceptionCodes has the exceptions whose names do not spell their error codes.
-var exceptionCodes = map[string]string{"InvalidMirrorState": "INVALID_CLUSTER_MIRROR_STATE", "Timeout": "REQUEST_TIMED_OUT",
-	"TopicExists": "TOPIC_ALREADY_EXISTS", "InvalidConfiguration": "INVALID_CONFIG", "UnknownServer": "UNKNOWN_SERVER_ERROR"}
-
-// Mirrors runs the mirror tool against this cluster and returns its standard output. An error from Kafka is a *kerr.Error.
+// Mirrors runs the mirror tool against this cluster and returns its standard output. A timeout is kerr.RequestTimedOut. Any
+// other error from Kafka is kerr.InvalidRequest, because the tool's admin client replaces nearly every code with that one.
 func (c *Cluster) Mirrors(ctx context.Context, args ...string) (out []byte, err error) {
 	// The first call saves its loaded classes, which shortens the start of all others.
 	first := false
@@ -52,10 +46,10 @@ func (c *Cluster) runTool(ctx context.Context, flag string, args []string) ([]by
 		return out.text, nil
 	}
 	if match := apiException.FindStringSubmatch(string(diagnostics.text)); match != nil {
-		return nil, &kerr.Error{Message: cmp.Or(exceptionCodes[match[1]], strings.ToUpper(innerCapital.ReplaceAllString(match[1], "_$0")))}
-	}
-	if strings.Contains(string(diagnostics.text), "not found or has no configuration") { // the tool's own check before a start
-		return nil, &kerr.Error{Message: "UNKNOWN_CLUSTER_MIRROR"}
+		if match[1] == "Timeout" {
+			return nil, kerr.RequestTimedOut
+		}
+		return nil, kerr.InvalidRequest
 	}
 	return nil, fmt.Errorf("%s: %w: %s", MirrorTool, err, cause(diagnostics.text))
 }
