@@ -40,10 +40,7 @@ func (e *entry) Flaw() bool {
 func (e *entry) Fixed() bool { return e.Finding.Upstream == "fixed" }
 
 // Prominent reports whether FINDINGS.md sums up a reproduced flaw of mirroring, and does not just list it.
-func (e *entry) Prominent() bool {
-	losesData := e.Finding.Harm == "loss"
-	return e.Finding.Likelihood == "common" || e.Finding.Likelihood == "occasional" && losesData
-}
+func (e *entry) Prominent() bool { return e.Finding.Harm == "loss" && e.Finding.Likelihood != "rare" }
 
 // likelihoods starts with the likeliest value. A finding that is not rated comes last.
 var likelihoods = []string{"common", "occasional", "rare", ""}

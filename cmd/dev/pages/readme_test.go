@@ -22,12 +22,11 @@ type figure struct{ readme, file, source string }
 var figures = []figure{
 	{`You need Go ([\d.]+) `, "go.mod", ` go (\d+\.\d+)`},
 	{`in (\d+) of \d+ random failover scenarios`, "docs/fidelity.md", `(\d+) runs agree throughout`},
-	{`in (\d+) more with options`, "docs/fidelity.md", `and (\d+) more with the July`},
 	{`in \d+ of (\d+) random failover scenarios`, "docs/fidelity.md", `brokers --seeds (\d+)`},
 	{`detected (\d+) of (\d+) planted bugs`, "docs/performance.md", `detected (\d+) of (\d+) bugs`},
 	{`Commit (\w+) detected`, "docs/performance.md", `Commit (\w+) detected`},
-	{`a (\w+ \d+) build of the KIP-1279 prototype`, "docs/fidelity.md", `an older version from (\w+ \d+)`},
-	{`On the (\w+ \d+) build, a faulty broker`, "docs/fidelity.md", `an older version from (\w+ \d+)`},
+	{`showuon/kafka (\w+)\)`, "docs/fidelity.md", `showuon/kafka, branch .cl3., at (\w+)`},
+	{`the prototype's code of (\w+ \d+)`, "docs/fidelity.md", `up to \w+ of (\w+ \d+)`},
 }
 
 var (

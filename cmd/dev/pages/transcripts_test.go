@@ -12,6 +12,7 @@ func TestTranscriptsShowWhatIsClaimed(t *testing.T) {
 		times        int
 	}{
 		{"acl-that-changes-sides", "ACLs on B: User:granted_on_both User:revoked_on_B\n", 3},
+		{"broker-restarts", "0 fetchers could not be created", 3},
 		{"copy-runs-its-own-retention", "after the failover: unset-0: [] ", 3},
 		{"copy-runs-its-own-retention", "after the failover: set-0: [r1@0, r2@1, r3@2] ", 3},
 		{"epoch-reused-after-a-restart", "unmoved: the first stop wrote in epoch 10, and the second in 10\n", 3},

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"mirrorsim/model/record"
-	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 )
 
@@ -112,7 +111,7 @@ const refused = "refused"
 func (f Facts) SetResult(a format.Act, code string) {
 	switch a.(type) {
 	case *format.Operate, *format.CreateMirror, *format.DeleteMirror:
-		if code != "" && code != wire.RequestTimedOut.String() {
+		if !slices.Contains([]string{"", "REQUEST_TIMED_OUT", "UNKNOWN_SERVER_ERROR"}, code) {
 			code = refused
 		}
 	}

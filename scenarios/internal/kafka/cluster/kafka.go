@@ -52,7 +52,7 @@ func Find(home string) (*Kafka, error) {
 // Mirrors reports whether this Kafka has cluster mirroring.
 func (k *Kafka) Mirrors() bool { return k.has("bin/" + MirrorTool) }
 
-// stateMachine is a class that the prototype has had since December 2026. Earlier builds ignore the mirror configs that it takes.
+// stateMachine is a class that the prototype has had since December 2026. Earlier builds have other transitions.
 const stateMachine = "org/apache/kafka/server/mirror/MirrorPartitionFSM.class"
 
 // CheckMirroring returns an error unless this Kafka is the December 2026 prototype or derives from it. The commit cannot decide that,

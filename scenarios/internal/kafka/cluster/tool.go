@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -14,8 +15,11 @@ import (
 // apiException matches an error from Kafka in the tool's output.
 var apiException = regexp.MustCompile(`org\.apache\.kafka\.common\.errors\.(\w+)Exception`)
 
-// Mirrors runs the mirror tool against this cluster and returns its standard output. A timeout is kerr.RequestTimedOut. Any
-// other error from Kafka is kerr.InvalidRequest, because the tool's admin client replaces nearly every code with that one.
+// failures are the exceptions after which a request may still have taken effect.
+var failures = map[string]*kerr.Error{"Timeout": kerr.RequestTimedOut, "UnknownServer": kerr.UnknownServerError}
+
+// Mirrors runs the mirror tool against this cluster and returns its standard output. An error from Kafka is a *kerr.Error. Every
+// refusal is kerr.InvalidRequest, because the tool's admin client replaces nearly every code with that one.
 func (c *Cluster) Mirrors(ctx context.Context, args ...string) (out []byte, err error) {
 	// The first call saves its loaded classes, which shortens the start of all others.
 	first := false
@@ -46,10 +50,7 @@ func (c *Cluster) runTool(ctx context.Context, flag string, args []string) ([]by
 		return out.text, nil
 	}
 	if match := apiException.FindStringSubmatch(string(diagnostics.text)); match != nil {
-		if match[1] == "Timeout" {
-			return nil, kerr.RequestTimedOut
-		}
-		return nil, kerr.InvalidRequest
+		return nil, cmp.Or(failures[match[1]], kerr.InvalidRequest)
 	}
 	return nil, fmt.Errorf("%s: %w: %s", MirrorTool, err, cause(diagnostics.text))
 }
