@@ -139,7 +139,7 @@ func TestTheReportShowsAWorkaroundUnderAligned(t *testing.T) {
 
 		wantText(t, run+"older-position", 1, "")
 		html = contentOf(t, page)
-		shown := strings.Contains(html, "(tested on the July 2026 prototype): Suspend mirroring with <code>pause</code>")
+		shown := strings.Contains(html, "(tested on the December 2026 prototype): Suspend mirroring with <code>pause</code>")
 		if shown != want || !strings.Contains(html, "Known finding") {
 			t.Errorf("%s: the page shows the workaround: %t", revision, shown)
 		}

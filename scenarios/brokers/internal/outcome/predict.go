@@ -122,15 +122,21 @@ func (x *Script) Predict(options runner.Options) (*Prediction, error) {
 		}
 	}
 	p.Symptom = cmp.Or(x.ownViolation(result.Result), worst.Sentence)
+	p.Warnings = x.unexpected(result)
+	return p, nil
+}
+
+// unexpected returns the warnings about the scenario's lines, except for a request that is expected to fail.
+func (x *Script) unexpected(result *diagnose.Diagnosis) (warnings []string) {
 	for _, w := range result.Warnings {
 		if w.Line > 0 && !slices.ContainsFunc(x.Scenario.Expect, func(e format.Expect) bool {
 			want, ok := e.Do.(format.ErrorIs)
 			return ok && want.Code != wire.OK && x.Scenario.Steps[want.Step-1].Line == w.Line
 		}) {
-			p.Warnings = append(p.Warnings, fmt.Sprintf("line %d: %s: %s", w.Line, w.Text, w.Problem))
+			warnings = append(warnings, fmt.Sprintf("line %d: %s: %s", w.Line, w.Text, w.Problem))
 		}
 	}
-	return p, nil
+	return warnings
 }
 
 // ownViolation describes the first violation in result that the scenario was written to show, or returns "".
