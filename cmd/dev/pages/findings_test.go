@@ -124,9 +124,9 @@ func TestFindingsNameTheirCode(t *testing.T) {
 func TestReadmeHasTheTopOfTheRanking(t *testing.T) {
 	var want, rows []string
 	for _, e := range must(rank()).Reproduced[:readmeRows] {
-		want = append(want, anchor(e.Title.Text))
+		want = append(want, e.Name)
 	}
-	for _, row := range regexp.MustCompile(`(?m)^\| \[[^]]+\]\(FINDINGS.md#(.+?)\)`).FindAllStringSubmatch(prose(root+"README.md"), -1) {
+	for _, row := range regexp.MustCompile(`(?m)^\| \[[^]]+\]\(docs/findings/(.+?)\.md\)`).FindAllStringSubmatch(prose(root+"README.md"), -1) {
 		rows = append(rows, row[1])
 	}
 	if d := cmp.Diff(want, rows); d != "" {
