@@ -47,11 +47,6 @@ func unequal(f, g Facts, viewOfF, viewOfG epochView) []Name {
 	return slices.SortedFunc(maps.Keys(all), func(a, b Name) int { return cmp.Compare(a.String(), b.String()) })
 }
 
-// agreeOn reports whether a fact is identical in f and g, or absent from both.
-func (f Facts) agreeOn(name Name, g Facts) bool {
-	return f.seen(name, exactEpochs) == g.seen(name, exactEpochs)
-}
-
 // Changed returns the sorted names of the facts that are not identical in f and g.
 func (f Facts) Changed(g Facts) []Name { return unequal(f, g, exactEpochs, exactEpochs) }
 

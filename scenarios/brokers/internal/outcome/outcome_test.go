@@ -103,7 +103,8 @@ func TestScriptEndsItsFaultsAndTransactions(t *testing.T) {
 
 func TestUnsupportedLinesAreNamed(t *testing.T) {
 	for _, line := range []string{"topic t on B partitions=1 replicas=1 id-of=A", "setting replica-lag=5s", "at 1s start t in toB",
-		"config t on A remote.storage.enable=true", "fault crash a0 for 1s", "fault crash a0 at-point state.stored", "fault cut a0>a1", "fault crash a-c0",
+		"config t on A remote.storage.enable=true",
+		"fault crash a0 for 1s", "fault crash a0 at-point state.stored", "fault cut a0>a1", "fault crash a-c0",
 		"compact A/t-0 keep=0", "retention A/t-0 before=1", "elect A/t-0 unclean", "create-topics t on A", "acl add topic:t alice read on A"} {
 		if _, err := modelOf(line + "; wait 1s"); err == nil || !strings.Contains(err.Error(), "line 13: ") {
 			t.Errorf("%s: got %v", line, err)
