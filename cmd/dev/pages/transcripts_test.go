@@ -23,8 +23,8 @@ func TestTranscriptsShowWhatIsClaimed(t *testing.T) {
 		{"guide-switch", "steps that passed: 8 of 8", 6},
 		{"one-unreachable-broker-stops-offset-sync", "cut: 0 of 9 groups\n", 3},
 		{"promoted-without-configs", "early has the config: False\n", 3},
-		{"stale-source-leader", "after a minute: m stopped 0 2 2 0 MIRRORING\n", 4},
-		{"stale-source-leader", "promoted on that report: stopped-0: [r1@0, r2@1] ", 4},
+		{"stale-source-leader", "after a minute: m stopped 0 2 2 0 MIRRORING\n", 5},
+		{"stale-source-leader", "promoted on that report: stopped-0: [r1@0, r2@1] ", 5},
 		{"streams-group", "the application on west: ERROR", 3},
 	} {
 		text := readFile("scenarios/testdata/december-build/" + claim.file + ".txt")
